@@ -15,6 +15,7 @@ import io.gossip.serf.SerfEvent;
 import io.gossip.serf.SerfState;
 import io.gossip.wire.Address;
 import java.net.InetSocketAddress;
+import java.security.cert.X509Certificate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -77,7 +78,11 @@ public final class GossipNode implements AutoCloseable {
         listeners.add(0, memberLog);
         Surroundings.Starter<GossipNode> starter = (memberlist, environment, surroundings) -> {
             memberLog.leaveOut(memberlist.name());
-            return Serf.start(settings(plan, memberlist, surroundings), environment, plan.metrics(), listeners)
+            return Serf.start(
+                            settings(plan, memberlist, surroundings.keys(), surroundings),
+                            environment,
+                            plan.metrics(),
+                            listeners)
                     .thenApply(serf -> new GossipNode(plan, options, memberLog, serf, surroundings));
         };
         return (options.connected()
@@ -94,10 +99,11 @@ public final class GossipNode implements AutoCloseable {
         return this;
     }
 
-    private static SerfConfig settings(NodePlan plan, MemberlistConfig memberlist, Surroundings surroundings) {
+    private static SerfConfig settings(
+            NodePlan plan, MemberlistConfig memberlist, LocalKeys keys, Surroundings surroundings) {
         return plan.config().toBuilder()
                 .memberlist(memberlist)
-                .keys(surroundings.keys())
+                .keys(keys)
                 .snapshotFile(surroundings.snapshotFile())
                 .build();
     }
@@ -127,6 +133,16 @@ public final class GossipNode implements AutoCloseable {
      */
     public LocalKeys keys() {
         return keys;
+    }
+
+    /**
+     * The certificate that this node currently shows to others.
+     *
+     * @return empty unless it has {@linkplain GossipBuilder#credentials(Credentials) credentials}
+     */
+    public Optional<X509Certificate> certificate() {
+        return Optional.ofNullable(plan.credentials())
+                .map(current -> current.get().certificate());
     }
 
     /**
@@ -204,7 +220,7 @@ public final class GossipNode implements AutoCloseable {
         surroundings.release().run();
         surroundings = GossipBuilder.await(starting.apply((memberlist, environment, opened) -> {
             memberLog.leaveOut(memberlist.name());
-            return serf.restart(settings(plan, memberlist, surroundings), environment, plan.metrics())
+            return serf.restart(settings(plan, memberlist, keys, opened), environment, plan.metrics())
                     .thenApply(done -> opened);
         }));
         search();

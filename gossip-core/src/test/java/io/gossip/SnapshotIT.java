@@ -86,6 +86,22 @@ class SnapshotIT {
         builder.start().shutdown();
     }
 
+    @Test
+    void nodeThatConnectsLaterUsesItsFile() {
+        Path file = folder.resolve("late");
+        try (GossipNode seed =
+                        Gossip.builder().name("seed").bind("127.0.0.1", 0).start();
+                GossipNode late = Gossip.builder()
+                        .bind("127.0.0.1", 0)
+                        .seeds(seed.advertisedAddress().toString())
+                        .snapshotFile(file)
+                        .connected(false)
+                        .start()) {
+            late.connect();
+            await().untilAsserted(() -> assertThat(file).content().contains("alive: seed "));
+        }
+    }
+
     private static boolean isAlive(GossipNode node) {
         return node.serf().member("program").stream().anyMatch(member -> member.status() == MemberStatus.ALIVE);
     }
