@@ -285,12 +285,14 @@ final class CertificateIdentities implements Identities {
     static boolean belongTogether(PrivateKey key, X509Certificate certificate) throws GeneralSecurityException {
         Signature signing = signature(key.getAlgorithm());
         signing.initSign(key);
+        signing.update((byte) 0); // JDK 17 rejects an EdDSA signature over nothing
         byte[] signed = signing.sign();
         if (!certificate.getPublicKey().getAlgorithm().equals(key.getAlgorithm())) {
             return false;
         }
         Signature verifying = signature(key.getAlgorithm());
         verifying.initVerify(certificate.getPublicKey());
+        verifying.update((byte) 0);
         return verifying.verify(signed);
     }
 
