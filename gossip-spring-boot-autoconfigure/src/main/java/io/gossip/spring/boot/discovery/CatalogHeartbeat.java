@@ -5,10 +5,8 @@ import io.gossip.discovery.ServiceCatalog;
 import io.gossip.runtime.DaemonThreadFactory;
 import io.gossip.runtime.Subscription;
 import io.gossip.runtime.UserCode;
-import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.ThreadPoolExecutor.DiscardPolicy;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.DisposableBean;
@@ -30,14 +28,7 @@ final class CatalogHeartbeat implements SmartLifecycle, DisposableBean {
     private final ServiceCatalog catalog;
     private final Function<Runnable, Subscription> membersChanged;
     private final ApplicationEventPublisher publisher;
-    private final ThreadPoolExecutor thread = new ThreadPoolExecutor(
-            1,
-            1,
-            10, // idle time after which the thread ends
-            TimeUnit.SECONDS,
-            new LinkedBlockingQueue<>(1), // one queued run sees all changes until it starts
-            new DaemonThreadFactory("gossip-heartbeat"),
-            new DiscardPolicy());
+    private final ThreadPoolExecutor thread = DaemonThreadFactory.executor("gossip-heartbeat", 1, 1);
 
     private final UserCode listeners = new UserCode(System::nanoTime);
     private Catalog announced = Catalog.EMPTY;
@@ -58,7 +49,7 @@ final class CatalogHeartbeat implements SmartLifecycle, DisposableBean {
         this.catalog = catalog;
         this.membersChanged = membersChanged;
         this.publisher = publisher;
-        thread.allowCoreThreadTimeOut(true);
+        thread.setRejectedExecutionHandler(new DiscardPolicy()); // one queued run sees all changes until it starts
     }
 
     @Override

@@ -10,10 +10,8 @@ import io.gossip.serf.MemberEventSums;
 import io.gossip.serf.SerfEvent;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.ThreadPoolExecutor.DiscardPolicy;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -41,14 +39,7 @@ public final class GossipEventPublisher implements Consumer<SerfEvent>, SmartLif
 
     private final ApplicationEventPublisher publisher;
     private final CountDownLatch listenersExist = new CountDownLatch(1);
-    private final ThreadPoolExecutor thread = new ThreadPoolExecutor(
-            1,
-            1,
-            10,
-            TimeUnit.SECONDS,
-            new LinkedBlockingQueue<>(),
-            new DaemonThreadFactory("gossip-events"),
-            new DiscardPolicy());
+    private final ThreadPoolExecutor thread = DaemonThreadFactory.executor("gossip-events", 1, Integer.MAX_VALUE);
 
     private final Backlog<MemberEvent, MemberEvent.Type> events =
             new Backlog<>(System::nanoTime, MOST_WAITING, new MemberEventSums(), this::publishIfRunning);
@@ -64,7 +55,7 @@ public final class GossipEventPublisher implements Consumer<SerfEvent>, SmartLif
      */
     public GossipEventPublisher(ApplicationEventPublisher publisher) {
         this.publisher = publisher;
-        thread.allowCoreThreadTimeOut(true);
+        thread.setRejectedExecutionHandler(new DiscardPolicy());
     }
 
     /**
