@@ -71,6 +71,9 @@
         <skipTests>false</skipTests>
         <skipITs>${skipTests}</skipITs>
 
+        <!-- The classifier of QUIC's native library in tests and benchmarks; profiles set it for other platforms. -->
+        <quic.platform>linux-x86_64</quic.platform>
+
         <!-- Tests with this tag only run with -Pall-tests. -->
         <excluded.tests>slow</excluded.tests>
 
@@ -451,6 +454,53 @@
             </activation>
             <properties>
                 <test.jvm.args>-Xshare:off --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</test.jvm.args>
+            </properties>
+        </profile>
+        <profile>
+            <id>quic-linux-aarch_64</id>
+            <activation>
+                <os>
+                    <name>linux</name>
+                    <arch>aarch64</arch>
+                </os>
+            </activation>
+            <properties>
+                <quic.platform>linux-aarch_64</quic.platform>
+            </properties>
+        </profile>
+        <profile>
+            <id>quic-osx-aarch_64</id>
+            <activation>
+                <os>
+                    <family>mac</family>
+                    <arch>aarch64</arch>
+                </os>
+            </activation>
+            <properties>
+                <quic.platform>osx-aarch_64</quic.platform>
+            </properties>
+        </profile>
+        <profile>
+            <id>quic-osx-x86_64</id>
+            <activation>
+                <os>
+                    <family>mac</family>
+                    <arch>x86_64</arch>
+                </os>
+            </activation>
+            <properties>
+                <quic.platform>osx-x86_64</quic.platform>
+            </properties>
+        </profile>
+        <profile>
+            <id>quic-windows-x86_64</id>
+            <activation>
+                <os>
+                    <family>windows</family>
+                </os>
+            </activation>
+            <properties>
+                <quic.platform>windows-x86_64</quic.platform>
             </properties>
         </profile>
     </profiles>

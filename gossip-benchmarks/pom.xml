@@ -66,6 +66,13 @@
             <groupId>org.bouncycastle</groupId>
             <artifactId>bcpkix-jdk18on</artifactId>
         </dependency>
+        <!-- QUIC's native library. -->
+        <dependency>
+            <groupId>io.netty</groupId>
+            <artifactId>netty-codec-native-quic</artifactId>
+            <classifier>${quic.platform}</classifier>
+            <scope>runtime</scope>
+        </dependency>
         <!-- What is measured: compressions and checksums, beside those of nodes. -->
         <dependency>
             <groupId>com.github.luben</groupId>

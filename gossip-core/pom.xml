@@ -40,6 +40,12 @@
             <groupId>io.netty</groupId>
             <artifactId>netty-handler</artifactId>
         </dependency>
+        <!-- QUIC; applications that turn it on add the native library, which brings these classes. -->
+        <dependency>
+            <groupId>io.netty</groupId>
+            <artifactId>netty-codec-classes-quic</artifactId>
+            <optional>true</optional>
+        </dependency>
         <!-- Regular expressions of other nodes: takes linear time for any of them. -->
         <dependency>
             <groupId>com.google.re2j</groupId>
@@ -67,6 +73,13 @@
         <dependency>
             <groupId>io.micrometer</groupId>
             <artifactId>micrometer-registry-prometheus</artifactId>
+            <scope>test</scope>
+        </dependency>
+        <!-- QUIC's native library, for the tests. -->
+        <dependency>
+            <groupId>io.netty</groupId>
+            <artifactId>netty-codec-native-quic</artifactId>
+            <classifier>${quic.platform}</classifier>
             <scope>test</scope>
         </dependency>
         <!-- The test framework. -->

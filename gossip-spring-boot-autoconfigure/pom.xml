@@ -211,6 +211,13 @@
             <artifactId>archunit</artifactId>
             <scope>test</scope>
         </dependency>
+        <!-- QUIC's native library. -->
+        <dependency>
+            <groupId>io.netty</groupId>
+            <artifactId>netty-codec-native-quic</artifactId>
+            <classifier>${quic.platform}</classifier>
+            <scope>test</scope>
+        </dependency>
     </dependencies>
 
     <build>

@@ -1,17 +1,21 @@
 package io.gossip;
 
 import io.gossip.runtime.ConfigurationException;
+import io.gossip.transport.netty.QuicConfig;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.KeyStoreException;
 import java.security.PrivateKey;
 import java.security.cert.X509Certificate;
+import java.security.interfaces.ECKey;
 import java.util.Collections;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.TrustManagerFactory;
+import javax.net.ssl.X509ExtendedKeyManager;
+import javax.net.ssl.X509TrustManager;
 import org.jspecify.annotations.Nullable;
 
 /** The certificate of a node, and the authorities whose certificates it accepts from other nodes. Immutable. */
@@ -20,6 +24,7 @@ public final class Credentials {
     private static final String PROPERTY = "credentials";
 
     private final SSLContext context;
+    private final QuicConfig.Certificates managers;
     private final PrivateKey key;
     private final X509Certificate certificate;
     private final KeyStore authorities;
@@ -27,11 +32,13 @@ public final class Credentials {
 
     private Credentials(
             SSLContext context,
+            QuicConfig.Certificates managers,
             PrivateKey key,
             X509Certificate certificate,
             KeyStore authorities,
             @Nullable SSLParameters parameters) {
         this.context = context;
+        this.managers = managers;
         this.key = key;
         this.certificate = certificate;
         this.authorities = authorities;
@@ -69,7 +76,9 @@ public final class Credentials {
                 throw new ConfigurationException(
                         PROPERTY, "a private key for another certificate", "the key of the certificate");
             }
-            return new Credentials(context, key, certificate, authorities, null);
+            QuicConfig.Certificates managers = new QuicConfig.Certificates(
+                    (X509ExtendedKeyManager) keys.getKeyManagers()[0], (X509TrustManager) trust.getTrustManagers()[0]);
+            return new Credentials(context, managers, key, certificate, authorities, null);
         } catch (GeneralSecurityException e) {
             throw new ConfigurationException(PROPERTY, String.valueOf(e.getMessage()), "readable key stores");
         }
@@ -86,11 +95,11 @@ public final class Credentials {
     /**
      * Returns a copy for certain protocols or cipher suites.
      *
-     * @param allowed applied to each connection
+     * @param allowed applied to each connection over TCP; QUIC always uses TLS 1.3
      * @return the copy
      */
     public Credentials with(SSLParameters allowed) {
-        return new Credentials(context, key, certificate, authorities, allowed);
+        return new Credentials(context, managers, key, certificate, authorities, allowed);
     }
 
     SSLEngine engine() {
@@ -99,6 +108,17 @@ public final class Credentials {
             engine.setSSLParameters(parameters);
         }
         return engine;
+    }
+
+    /** Whether QUIC's native library signs and verifies with this kind of key. */
+    boolean suitsQuic() {
+        return key instanceof ECKey elliptic
+                ? elliptic.getParams().getOrder().bitLength() <= 384
+                : key.getAlgorithm().equals("RSA");
+    }
+
+    QuicConfig.Certificates managers() {
+        return managers;
     }
 
     PrivateKey key() {

@@ -50,6 +50,7 @@ public final class GossipBuilder {
     private @Nullable Path keyringFile;
     private @Nullable Supplier<Credentials> credentials;
     private CertifiedNames certifiedNames = CertifiedNames.IGNORED;
+    private boolean quic;
     private boolean verifyIncoming = true;
     private boolean verifyOutgoing = true;
     private String label = "";
@@ -299,6 +300,18 @@ public final class GossipBuilder {
      */
     public GossipBuilder certifiedNames(CertifiedNames names) {
         this.certifiedNames = names;
+        return this;
+    }
+
+    /**
+     * Sets whether the node uses QUIC on its UDP port with members that do so, too; by default false. A cluster in which all nodes do also
+     * works where TCP is blocked. Needs {@link #credentials}, and {@code io.netty:netty-codec-native-quic} for this platform on the class path.
+     *
+     * @param quic true to use QUIC
+     * @return this builder
+     */
+    public GossipBuilder quic(boolean quic) {
+        this.quic = quic;
         return this;
     }
 
@@ -554,7 +567,7 @@ public final class GossipBuilder {
     /**
      * Asks the seeds which services their cluster offers, without joining it: no node is started, and the cluster does not record the
      * request. Meant for programs that need an address before they run a node, such as the address of their configuration server. Only the
-     * seeds, {@link #joinLocalNodes}, the label, the keys and the profile are used. Waits for the seeds, but no longer than one exchange of
+     * seeds, {@link #joinLocalNodes}, the label, keys, certificates, extensions and the profile are used. Waits for the seeds, but no longer than one exchange of
      * state with a seed may take.
      *
      * @param service a service name, case-insensitive; the search ends with the first seed that knows it
@@ -570,7 +583,7 @@ public final class GossipBuilder {
                     .seeds(LocalSearch.seeds(plan.bindAddress(), config))
                     .build();
         }
-        return ServiceLookup.ask(config, lookup, service, NodePlan.tls(credentials));
+        return ServiceLookup.ask(config, plan, service);
     }
 
     /** Waits for a node; if it cannot start, throws the cause. */
@@ -672,6 +685,7 @@ public final class GossipBuilder {
                 eventLoops,
                 credentials,
                 certifiedNames,
+                quic,
                 transports,
                 lookup);
     }

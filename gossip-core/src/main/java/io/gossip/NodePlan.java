@@ -24,6 +24,7 @@ import io.gossip.transport.Transport;
 import io.gossip.transport.TransportFactory;
 import io.gossip.transport.netty.NettyTransport;
 import io.gossip.transport.netty.NettyTransportConfig;
+import io.gossip.transport.netty.QuicConfig;
 import io.gossip.wire.Address;
 import io.gossip.wire.FramingConfig;
 import java.net.InetAddress;
@@ -39,7 +40,6 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
-import javax.net.ssl.SSLEngine;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -61,6 +61,7 @@ import org.slf4j.LoggerFactory;
  * @param eventLoops run the node; null for a thread of the node's own
  * @param credentials the current certificate; null if the node has none
  * @param certifiedNames what the names in certificates mean
+ * @param quic whether the node uses QUIC with members that do so, too
  * @param transports bind the address; null for UDP and TCP
  * @param lookup finds the addresses of seeds
  */
@@ -79,6 +80,7 @@ record NodePlan(
         @Nullable NettyEventLoops eventLoops,
         @Nullable Supplier<Credentials> credentials,
         CertifiedNames certifiedNames,
+        boolean quic,
         @Nullable TransportFactory transports,
         AddressLookup lookup) {
 
@@ -95,6 +97,15 @@ record NodePlan(
         }
         if (certifiedNames != CertifiedNames.IGNORED && credentials == null) {
             throw new ConfigurationException("certifiedNames", certifiedNames, "IGNORED without credentials");
+        }
+        if (quic && credentials == null) {
+            throw new ConfigurationException("quic", true, "false without credentials");
+        }
+        if (quic && credentials != null && !credentials.get().suitsQuic()) {
+            throw new ConfigurationException(
+                    "quic",
+                    true,
+                    "false unless the certificate has an RSA key, or an EC key on the curve P-256 or P-384");
         }
         if (transports != null && credentials != null) {
             throw new ConfigurationException("credentials", "set", "absent with a transport of the application's own");
@@ -137,6 +148,7 @@ record NodePlan(
                 eventLoops,
                 credentials,
                 certifiedNames,
+                quic,
                 transports,
                 lookup);
     }
@@ -176,7 +188,7 @@ record NodePlan(
     <T> CompletableFuture<T> start(Starter<T> starter) {
         NodeLoops loops = NodeLoops.of(eventLoops, name == null ? "gossip" : "gossip-" + name);
         try {
-            Transport transport = bind(loops.loop());
+            Transport transport = PortSearch.bind(transportFactory(), loops.loop(), bindAddress, portFallback);
             try {
                 return start(starter, loops, transport);
             } catch (Throwable e) {
@@ -189,7 +201,7 @@ record NodePlan(
         }
     }
 
-    private static CompletableFuture<Void> close(Transport transport, NettyEventLoop loop) {
+    static CompletableFuture<Void> close(Transport transport, NettyEventLoop loop) {
         CompletableFuture<Void> closed = new CompletableFuture<>();
         loop.execute(() -> transport.close(() -> closed.complete(null)));
         return closed;
@@ -229,6 +241,11 @@ record NodePlan(
         warnIfOpen(local);
         warnIfUnreachable(advertised, ownAddress != OwnAddress.FIXED);
         NodeResources resources = new NodeResources(keys, local, dispatcher, loops);
+        if (credentials != null) {
+            CertificateWatch watch = new CertificateWatch(loop, credentials);
+            resources.onRelease(watch::stop);
+            watch.start();
+        }
         return starter.start(memberlist, environment, resources)
                 .thenApply(node -> {
                     log.info("Node {} listens on {} and advertises {}", nodeName, Address.of(local), advertised);
@@ -242,25 +259,26 @@ record NodePlan(
                 });
     }
 
-    private Transport bind(NettyEventLoop loop) {
+    TransportFactory transportFactory() {
         if (transports != null) {
-            return PortSearch.bind(transports, loop, bindAddress, portFallback);
+            return transports;
         }
         Duration streamTimeout = config.memberlist().streams().timeout();
         InputConfig input = config.memberlist().input();
         NettyTransportConfig limits = NettyTransportConfig.defaults()
                 .withInboundConnections(input.maxInboundStreams(), input.maxInboundStreamsPerSource())
                 .withDeadlines(streamTimeout.multipliedBy(2), streamTimeout);
-        return PortSearch.bind(
-                (own, address) -> NettyTransport.bind(own, address, limits, tls(credentials)),
-                loop,
-                bindAddress,
-                portFallback);
-    }
-
-    /** Creates the engine of each TLS stream; null without credentials. */
-    static @Nullable Supplier<SSLEngine> tls(@Nullable Supplier<Credentials> credentials) {
-        return credentials == null ? null : () -> credentials.get().engine();
+        Supplier<Credentials> current = credentials;
+        if (current == null) {
+            return (loop, address) -> NettyTransport.bind(loop, address, limits);
+        }
+        QuicConfig quicConfig = quic
+                ? new QuicConfig(
+                        () -> current.get().managers(),
+                        config.memberlist().gossip().packetSize())
+                : null;
+        return (loop, address) ->
+                NettyTransport.bind(loop, address, limits, () -> current.get().engine(), quicConfig);
     }
 
     private Identities identities(String nodeName, EventLoop loop) {
@@ -327,7 +345,7 @@ record NodePlan(
             }
         } else if (!framing.verifyIncoming() || !framing.verifyOutgoing()) {
             log.warn(
-                    "This node could encrypt, but {}. Use this only while migrating the cluster to" + " encryption",
+                    "This node could encrypt, but {}. Use this only while migrating the cluster to encryption",
                     framing.verifyOutgoing() ? "accepts unencrypted messages" : "sends unencrypted messages");
         }
     }

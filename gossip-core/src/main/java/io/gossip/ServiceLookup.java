@@ -8,10 +8,8 @@ import io.gossip.runtime.netty.NettyEventLoop;
 import io.gossip.serf.Member;
 import io.gossip.serf.MemberStatus;
 import io.gossip.serf.Tags;
-import io.gossip.transport.AddressLookup;
 import io.gossip.transport.JdkResolver;
-import io.gossip.transport.netty.NettyTransport;
-import io.gossip.transport.netty.NettyTransportConfig;
+import io.gossip.transport.Transport;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -19,9 +17,6 @@ import java.net.InetSocketAddress;
 import java.security.SecureRandom;
 import java.util.Collection;
 import java.util.concurrent.CompletionException;
-import java.util.function.Supplier;
-import javax.net.ssl.SSLEngine;
-import org.jspecify.annotations.Nullable;
 
 /** Reads a cluster's services from its seeds, for a program that is not a member. */
 final class ServiceLookup {
@@ -34,33 +29,33 @@ final class ServiceLookup {
      * Asks the seeds. Blocks until one of them knows the service, or all have answered or failed.
      *
      * @param config the seeds and the cluster's message framing
-     * @param lookup finds the addresses of the seeds
+     * @param plan provides the transport and finds the addresses of the seeds
      * @param service a service name, case-insensitive
-     * @param tls creates the engine of each TLS stream, or null
      * @return the services found so far
      * @throws UncheckedIOException if no seed answers, with the reason for each
      */
-    static Catalog ask(
-            MemberlistConfig config, AddressLookup lookup, String service, @Nullable Supplier<SSLEngine> tls) {
+    static Catalog ask(MemberlistConfig config, NodePlan plan, String service) {
         NodeLoops loops = NodeLoops.of(null, THREAD);
         try {
             NettyEventLoop loop = loops.loop();
-            // The transport must be bound to an address, but receives nothing there.
-            NettyTransport transport = NettyTransport.bind(
-                    loop,
-                    new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
-                    NettyTransportConfig.defaults(),
-                    tls);
-            JdkResolver resolver = new JdkResolver(
-                    loop, JdkResolver.newExecutor(THREAD), config.streams().timeout(), lookup);
-            return catalog(StateQuery.ask(
-                            config,
-                            loop,
-                            transport,
-                            resolver,
-                            new SecureRandom(),
-                            members -> catalog(members).services().stream().anyMatch(service::equalsIgnoreCase))
-                    .join());
+            // The transport is never started, so it accepts nothing. Only QUIC receives its answers at this address.
+            InetSocketAddress local =
+                    plan.quic() ? new InetSocketAddress(0) : new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
+            Transport transport = plan.transportFactory().bind(loop, local);
+            try {
+                JdkResolver resolver = new JdkResolver(
+                        loop, JdkResolver.newExecutor(THREAD), config.streams().timeout(), plan.lookup());
+                return catalog(StateQuery.ask(
+                                config,
+                                loop,
+                                transport,
+                                resolver,
+                                new SecureRandom(),
+                                members -> catalog(members).services().stream().anyMatch(service::equalsIgnoreCase))
+                        .join());
+            } finally {
+                NodePlan.close(transport, loop).join();
+            }
         } catch (CompletionException e) {
             throw e.getCause() instanceof IOException silence
                     ? new UncheckedIOException(silence.getMessage(), silence)

@@ -26,6 +26,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import javax.net.ssl.X509ExtendedTrustManager;
 
 /**
  * The rules of the architecture for ArchUnit: the layers and the bans of {@code docs/architecture.md}.
@@ -171,6 +172,9 @@ final class ArchitectureRules {
         return noClasses()
                 .that()
                 .doNotHaveFullyQualifiedName(AdvertiseAddress.class.getName())
+                .and()
+                // A trust manager has to override methods with a socket as parameter.
+                .areNotAssignableTo(X509ExtendedTrustManager.class)
                 .should()
                 .dependOnClassesThat(describe("are the JDK's sockets", type -> SOCKETS.contains(type.getName())))
                 .because("sockets are Netty's, behind Transport")

@@ -19,6 +19,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -44,13 +45,13 @@ class CertifiedNodeIT {
     void nodesWithCertificatesNeedNoSharedKey() {
         GossipNode first = start("n1", AUTHORITY.issue("n1").credentials());
         GossipNode second = start("n2", AUTHORITY.issue("n2").credentials(), first);
-        GossipNode third = start("n3", AUTHORITY.issue("n3").credentials(), second);
+        GossipNode third = start("n3", AUTHORITY.issue("n3", "Ed25519", 255).credentials(), second);
         await().atMost(SOON)
                 .until(() ->
                         open.stream().allMatch(node -> node.serf().members().size() == 3));
         assertThat(first.serf().encrypted()).isTrue();
         assertThat(first.keys().list()).isEmpty();
-        List<String> heard = new ArrayList<>();
+        List<String> heard = new CopyOnWriteArrayList<>();
         third.serf().onEvent(event -> heard.add(event.name()));
         first.serf().sendEvent("deployed", Bytes.EMPTY).join();
         await().atMost(SOON).until(() -> heard.contains("deployed"));
@@ -62,6 +63,7 @@ class CertifiedNodeIT {
         GossipNode member = start("n1", AUTHORITY.issue("n1").credentials());
         assertThat(refusal(AUTHORITY.issueExpired("old").credentials(), member)).contains("it has expired");
         assertThat(warnings()).anyMatch(line -> line.contains("is not valid today"));
+        assertThat(warnings()).anyMatch(line -> line.contains("The certificate of this node expired at"));
     }
 
     @Test
@@ -155,6 +157,7 @@ class CertifiedNodeIT {
         refusal(OTHER.issue("stranger").credentials(), member);
         await().atMost(SOON).until(() -> openFiles() > 0);
         long before = openFiles();
+        long threads = tlsThreads();
         for (int i = 0; i < 1000; i++) {
             try (Socket socket = new Socket(
                     InetAddress.getLoopbackAddress(), member.localAddress().getPort())) {
@@ -166,9 +169,7 @@ class CertifiedNodeIT {
             }
         }
         await().atMost(SOON).until(() -> openFiles() <= before);
-        assertThat(Thread.getAllStackTraces().keySet().stream()
-                        .filter(thread -> thread.getName().startsWith("gossip-tls")))
-                .hasSizeLessThanOrEqualTo(2);
+        assertThat(tlsThreads()).isLessThanOrEqualTo(threads);
         GossipNode second = start("n2", AUTHORITY.issue("n2").credentials(), member);
         await().atMost(SOON).until(() -> second.serf().members().size() == 2);
     }
@@ -184,6 +185,12 @@ class CertifiedNodeIT {
             assertThat(result.contacted()).isZero();
             return result.failures().toString();
         }
+    }
+
+    private static long tlsThreads() {
+        return Thread.getAllStackTraces().keySet().stream()
+                .filter(thread -> thread.getName().startsWith("gossip-tls"))
+                .count();
     }
 
     private static long openFiles() throws IOException {

@@ -213,6 +213,17 @@ public final class BroadcastQueue {
         return multiplier * digits;
     }
 
+    /** The length of the longest message that waits; 0 if there is none. */
+    int longestQueued() {
+        int length = 0;
+        for (Iterator<Item> rest = items.iterator(); rest.hasNext(); ) {
+            Item first = rest.next(); // the longest of those that were sent equally often
+            length = Math.max(length, first.length);
+            rest = from(first.transmits + 1, Integer.MAX_VALUE);
+        }
+        return length;
+    }
+
     /** Starts at the first message that was sent this many times and is not longer than this length. */
     private Iterator<Item> from(int transmits, int length) {
         return items.tailSet(new Item(transmits, length)).iterator();

@@ -47,6 +47,11 @@ final class GuardedMetrics implements MemberlistMetrics {
     }
 
     @Override
+    public void quicConnectionsCounted(int connections) {
+        reportInt(MemberlistMetrics::quicConnectionsCounted, connections);
+    }
+
+    @Override
     public void streamSent(int bytes) {
         reportInt(MemberlistMetrics::streamSent, bytes);
     }

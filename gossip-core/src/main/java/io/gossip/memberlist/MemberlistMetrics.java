@@ -38,6 +38,13 @@ public interface MemberlistMetrics {
     default void streamConnected() {}
 
     /**
+     * The number of QUIC connections has changed.
+     *
+     * @param connections how many are open
+     */
+    default void quicConnectionsCounted(int connections) {}
+
+    /**
      * A stream message was sent.
      *
      * @param bytes its size including all protocol layers

@@ -6,18 +6,12 @@ import io.gossip.runtime.ConfigurationException;
 import io.gossip.runtime.EventLoop;
 import io.gossip.runtime.Outbox;
 import io.gossip.runtime.Timer;
-import io.gossip.transport.Connection;
-import io.gossip.transport.ConnectionHandler;
-import io.gossip.transport.Transport;
 import io.gossip.wire.Address;
 import io.gossip.wire.Bytes;
 import io.gossip.wire.Message;
 import io.gossip.wire.NodeState;
 import io.gossip.wire.Versions;
-import io.gossip.wire.WireException;
 import io.gossip.wire.WireLimits;
-import java.net.InetSocketAddress;
-import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -154,27 +148,7 @@ public final class MemberlistNode {
             parts.membership.withdraw();
         }
         parts.membership.announce(parts.address, parts.ownMeta.first(), () -> {});
-        environment.transport().start(new Transport.Handler() {
-            @Override
-            public void packetReceived(InetSocketAddress source, ByteBuffer packet) {
-                parts.receiver.receive(source, packet);
-            }
-
-            @Override
-            public ConnectionHandler connectionAccepted(Connection connection) {
-                return parts.streamServer.accept(connection);
-            }
-
-            @Override
-            public void connectionRefused(InetSocketAddress source) {
-                parts.badInput.overloaded(source, "open streams");
-            }
-
-            @Override
-            public void connectionInsecure(InetSocketAddress source, String why) {
-                parts.badInput.rejected(source, new WireException(WireException.Reason.ENCRYPTION, why));
-            }
-        });
+        environment.transport().start(parts);
         environment.loop().onStall(this::stalled);
         parts.failureDetector.start(randomOffset(config.probing().interval()));
         parts.antiEntropy.start(randomOffset(config.streams().pushPullInterval()));

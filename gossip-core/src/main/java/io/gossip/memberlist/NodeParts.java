@@ -3,19 +3,24 @@ package io.gossip.memberlist;
 import io.gossip.runtime.ConfigurationException;
 import io.gossip.runtime.EventLoop;
 import io.gossip.runtime.LogLimiter;
+import io.gossip.transport.Connection;
+import io.gossip.transport.ConnectionHandler;
 import io.gossip.transport.Transport;
 import io.gossip.wire.Address;
 import io.gossip.wire.MessageCodec;
 import io.gossip.wire.PacketFraming;
+import io.gossip.wire.Versions;
+import io.gossip.wire.WireException;
 import java.net.InetSocketAddress;
+import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
 
-/** The components of one node and their dependencies; {@link MemberlistNode} starts, uses and stops them. */
-final class NodeParts {
+/** The components of one node, wired to each other and to the transport; {@link MemberlistNode} starts, uses and stops them. */
+final class NodeParts implements Transport.Handler {
 
     /** If there are no regular exchanges of state, streams are opened for other reasons. */
     private static final long LEAST_KEY_CHECK_NANOS = Duration.ofSeconds(10).toNanos();
@@ -97,7 +102,7 @@ final class NodeParts {
                 new Claims(config, loop, table, sender),
                 warnings,
                 metrics,
-                certified ? config.versions().withTls() : config.versions(),
+                announcedVersions(config.versions(), transport),
                 environment.identities());
         this.packetKeys = certified
                 ? new PacketKeys(
@@ -109,7 +114,7 @@ final class NodeParts {
                                 LEAST_KEY_CHECK_NANOS, AntiEntropy.intervalNanos(config.streams(), table.size())))
                 : null;
         SecureStreams streams = new SecureStreams(
-                transport, config.framing(), codec, environment.nonces(), table::memberAt, packetKeys, badInput);
+                loop, transport, config.framing(), codec, environment.nonces(), table::memberAt, packetKeys, badInput);
         this.streamClient = new StreamClient(loop, streams, badInput, metrics);
         this.probeTools = new Probe.Tools(
                 config,
@@ -191,6 +196,42 @@ final class NodeParts {
                 gossiper::newsQueued);
         queues.add(queue);
         return queue;
+    }
+
+    @Override
+    public void packetReceived(InetSocketAddress source, ByteBuffer packet) {
+        receiver.receive(source, packet);
+    }
+
+    @Override
+    public ConnectionHandler connectionAccepted(Connection connection) {
+        return streamServer.accept(connection);
+    }
+
+    @Override
+    public void connectionRefused(InetSocketAddress source) {
+        badInput.overloaded(source, "open streams");
+    }
+
+    @Override
+    public void connectionInsecure(InetSocketAddress source, String why) {
+        badInput.rejected(source, new WireException(WireException.Reason.ENCRYPTION, why));
+    }
+
+    @Override
+    public boolean readsQuic(InetSocketAddress address) {
+        MemberEntry member = table.memberAt(address);
+        return member != null && member.versions.readsQuic();
+    }
+
+    @Override
+    public void quicConnectionsCounted(int connections) {
+        metrics.quicConnectionsCounted(connections);
+    }
+
+    private static Versions announcedVersions(Versions configured, Transport transport) {
+        Versions versions = transport.hasCertificate() ? configured.withTls() : configured;
+        return transport.hasQuic() ? versions.withQuic() : versions;
     }
 
     private static Address advertisedAddress(MemberlistConfig config, Transport transport) {

@@ -96,7 +96,7 @@ final class PacketSender {
         List<Bytes> parts = new ArrayList<>();
         parts.add(main);
         int used = Compound.OVERHEAD + Compound.PART_OVERHEAD + main.length();
-        fill(parts, packetSize - used - framing.piggybackOverhead());
+        fill(parts, packetSize(to) - used - framing.piggybackOverhead());
         dispatch(seal(parts, false), to, listener);
     }
 
@@ -125,7 +125,7 @@ final class PacketSender {
         List<Bytes> parts = new ArrayList<>();
         boolean checksum = readsChecksums(to.versions);
         int overhead = framing.gossipOverhead() + (checksum ? PacketFraming.CHECKSUM_OVERHEAD : 0);
-        int room = packetSize - Compound.OVERHEAD - overhead;
+        int room = packetSize(to.address.socketAddress()) - Compound.OVERHEAD - overhead;
         if (call != null) {
             Bytes first = encode(call);
             parts.add(first);
@@ -140,6 +140,16 @@ final class PacketSender {
         }
         dispatch(seal(parts, checksum), to.address.socketAddress(), listener);
         return true;
+    }
+
+    /** Follows the connection to the receiver, unless an update that waits would then never be sent. */
+    private int packetSize(InetSocketAddress to) {
+        int size = transport.maxPacketBytes(to);
+        if (size >= packetSize) {
+            return packetSize;
+        }
+        int longest = longestBroadcast(size, framing);
+        return queues.stream().anyMatch(queue -> queue.longestQueued() > longest) ? packetSize : size;
     }
 
     private static boolean readsChecksums(Versions receiver) {

@@ -253,7 +253,7 @@ final class Probe implements PendingAcks.Listener, Transport.SendListener {
         }
         askedOverTcp = true;
         long leftNanos = startedAt + intervalNanos - loop().nanoTime();
-        tools.streams().ping(target.address.socketAddress(), ping(), leftNanos, this::tcpPingEnded);
+        tools.streams().pingOverTcp(target.address.socketAddress(), ping(), leftNanos, this::tcpPingEnded);
     }
 
     private void tcpPingEnded(Pinged reply) {

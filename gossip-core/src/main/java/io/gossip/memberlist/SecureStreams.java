@@ -1,5 +1,6 @@
 package io.gossip.memberlist;
 
+import io.gossip.runtime.EventLoop;
 import io.gossip.transport.Connection;
 import io.gossip.transport.ConnectionHandler;
 import io.gossip.transport.Transport;
@@ -27,6 +28,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class SecureStreams {
 
+    private final EventLoop loop;
     private final Transport transport;
     private final FramingConfig config;
     private final StreamFraming framing;
@@ -42,6 +44,7 @@ final class SecureStreams {
      * @param keys what to tell other nodes, and to learn from them; null for a node that sends no packets
      */
     SecureStreams(
+            EventLoop loop,
             Transport transport,
             FramingConfig config,
             MessageCodec codec,
@@ -49,6 +52,7 @@ final class SecureStreams {
             Function<InetSocketAddress, @Nullable MemberEntry> members,
             @Nullable PacketKeys keys,
             BadInput badInput) {
+        this.loop = loop;
         this.transport = transport;
         this.config = config;
         this.framing = new StreamFraming(config, codec, nonces);
@@ -90,7 +94,28 @@ final class SecureStreams {
         return transport.hasCertificate() && members.apply(to) == null;
     }
 
+    /**
+     * Opens a stream. QUIC is the first choice for members that announce it. It is the second choice for unknown
+     * addresses in clusters that can have no Go nodes, so that seeds are found where only UDP is open.
+     */
     void connect(InetSocketAddress to, boolean tls, long timeoutNanos, ConnectionHandler handler) {
+        if (tls && transport.hasQuic()) {
+            MemberEntry member = members.apply(to);
+            if (member == null ? config.verifyIncoming() && isCertificateRequired() : member.versions.readsQuic()) {
+                new StreamRace(
+                                loop,
+                                (nanos, attempt) -> transport.connectSecurely(to, nanos, attempt),
+                                (nanos, attempt) -> transport.connectOverQuic(to, nanos, attempt),
+                                timeoutNanos,
+                                new Greeting(handler, false))
+                        .start(member != null);
+                return;
+            }
+        }
+        connectOverTcp(to, tls, timeoutNanos, handler);
+    }
+
+    void connectOverTcp(InetSocketAddress to, boolean tls, long timeoutNanos, ConnectionHandler handler) {
         if (tls) {
             transport.connectSecurely(to, timeoutNanos, new Greeting(handler, false));
         } else {

@@ -69,6 +69,7 @@ public final class StateQuery {
             Predicate<Collection<Node>> enough) {
         BadInput badInput = new BadInput(new Warnings(loop), new LogLimiter(loop), MemberlistMetrics.NONE);
         SecureStreams secured = new SecureStreams(
+                loop,
                 transport,
                 config.framing(),
                 config.framing().codec().create(config.framing().limits()),

@@ -96,9 +96,19 @@ final class StreamClient {
         streams.connect(to, tls, timeoutNanos, exchange);
     }
 
-    /** Pings over TCP (section 6.5). */
+    /** Pings over a stream (section 6.5). */
     void ping(InetSocketAddress to, Ping ping, long timeoutNanos, Consumer<Pinged> done) {
-        exchange(to, request -> request.accept(ping), timeoutNanos, new Listener() {
+        exchange(to, request -> request.accept(ping), timeoutNanos, awaitAck(ping, done));
+    }
+
+    /** Pings a member over TCP even if it reads QUIC: a probe needs another path than UDP, and one that is refused. */
+    void pingOverTcp(InetSocketAddress to, Ping ping, long timeoutNanos, Consumer<Pinged> done) {
+        Exchange exchange = new Exchange(request -> request.accept(ping), timeoutNanos, awaitAck(ping, done));
+        streams.connectOverTcp(to, streams.usesTls(to), timeoutNanos, exchange);
+    }
+
+    private static Listener awaitAck(Ping ping, Consumer<Pinged> done) {
+        return new Listener() {
             @Override
             public void responded(Message response) {
                 boolean answered = response instanceof Ack ack && ack.sequence() == ping.sequence();
@@ -119,7 +129,7 @@ final class StreamClient {
             public void ignored() {
                 done.accept(Pinged.IGNORED);
             }
-        });
+        };
     }
 
     /** Sends a message that has no response. */
@@ -156,7 +166,7 @@ final class StreamClient {
     }
 
     /** The operating system's reason, without the address that the transport adds: callers log the node anyway. */
-    private static String describe(Throwable cause) {
+    static String describe(Throwable cause) {
         Throwable reason = cause.getCause() instanceof IOException original ? original : cause;
         String message = reason.getMessage();
         return message == null ? reason.getClass().getSimpleName() : message;

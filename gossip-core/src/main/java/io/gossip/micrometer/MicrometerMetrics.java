@@ -35,6 +35,7 @@ public final class MicrometerMetrics implements MemberlistMetrics {
         private final DistributionSummary packetsReceived;
         private final Counter streamsAccepted;
         private final Counter streamsConnected;
+        private final AtomicInteger quicConnections;
         private final DistributionSummary streamsSent;
         private final DistributionSummary streamsReceived;
         private final DistributionSummary encryptedFrames;
@@ -78,7 +79,8 @@ public final class MicrometerMetrics implements MemberlistMetrics {
             packetsReceived = all.bytes("gossip.packets.received", "Packets received, with all layers");
             streamsAccepted = all.counter("gossip.streams.accepted", Tags.empty(), "Streams that others opened");
             streamsConnected =
-                    all.counter("gossip.streams.connected", Tags.empty(), "Streams asked for to push and pull state");
+                    all.counter("gossip.streams.connected", Tags.empty(), "Streams opened to exchange state");
+            quicConnections = all.gauge("gossip.quic.connections", Tags.empty(), "Open QUIC connections");
             streamsSent = all.bytes("gossip.streams.sent", "Stream messages sent, with all layers");
             streamsReceived = all.bytes("gossip.streams.received", "Stream messages received, with all layers");
             encryptedFrames = all.bytes("gossip.streams.encrypted", "Encrypted frames received on streams");
@@ -89,7 +91,7 @@ public final class MicrometerMetrics implements MemberlistMetrics {
                         all.counter(
                                 "gossip.input.rejected",
                                 MeterSet.tag("reason", reason),
-                                "Input dropped because it is not what it should be"));
+                                "Invalid input that was dropped"));
             }
             alive = news("alive");
             suspected = news("suspect");
@@ -103,9 +105,7 @@ public final class MicrometerMetrics implements MemberlistMetrics {
             degradedSuspicions = all.counter(
                     "gossip.suspicions.degraded", Tags.empty(), "Suspicions expired with too few confirmations");
             foldedEvents = all.counter(
-                    "gossip.events.folded",
-                    Tags.empty(),
-                    "Events told as one with the one before, to a slow application");
+                    "gossip.events.folded", Tags.empty(), "Events merged with the previous one for a slow application");
             healthScore = all.gauge("gossip.health.score", Tags.empty(), "Local health; 0 is healthy");
             gossip = all.timer("gossip.rounds", "Rounds of gossip");
             pushPulls = all.timer("gossip.pushpulls", "Push/pulls this node began, joins included");
@@ -114,7 +114,7 @@ public final class MicrometerMetrics implements MemberlistMetrics {
                     Tags.empty(),
                     "Members that this node and the last one it compared with dispute");
             news = all.timer("gossip.news", "Time until another member knows what this node has announced");
-            queuedBroadcasts = all.gauge("gossip.queue.broadcasts", Tags.empty(), "Broadcasts about members that wait");
+            queuedBroadcasts = all.gauge("gossip.queue.broadcasts", Tags.empty(), "Queued membership updates");
             messagesReceived = all.bytes("gossip.messages.received", "Messages of the Serf layer received");
             messagesSent = all.bytes("gossip.messages.sent", "Messages of the Serf layer sent, each counted once");
             flappedMembers = all.counter(
@@ -145,7 +145,7 @@ public final class MicrometerMetrics implements MemberlistMetrics {
         }
 
         private AtomicInteger queue(String type) {
-            return all.gauge("gossip.queue.messages", Tags.of("type", type), "Messages of the Serf layer that wait");
+            return all.gauge("gossip.queue.messages", Tags.of("type", type), "Queued messages of the Serf layer");
         }
 
         private Counter news(String type) {
@@ -190,6 +190,11 @@ public final class MicrometerMetrics implements MemberlistMetrics {
     @Override
     public void streamConnected() {
         meters.streamsConnected.increment();
+    }
+
+    @Override
+    public void quicConnectionsCounted(int connections) {
+        meters.quicConnections.set(connections);
     }
 
     @Override

@@ -46,6 +46,23 @@ public interface Transport {
          * @param why the reason, without any data of the peer
          */
         default void connectionInsecure(InetSocketAddress source, String why) {}
+
+        /**
+         * Whether packets for an address may be sent over QUIC.
+         *
+         * @param address a resolved address
+         * @return true if a member at this address announces that it reads QUIC; false unless overridden
+         */
+        default boolean readsQuic(InetSocketAddress address) {
+            return false;
+        }
+
+        /**
+         * The number of QUIC connections has changed; does nothing unless overridden.
+         *
+         * @param connections how many are open
+         */
+        default void quicConnectionsCounted(int connections) {}
     }
 
     /** Receives the result of sending a datagram; called on the node's event loop. */
@@ -86,6 +103,16 @@ public interface Transport {
     void send(InetSocketAddress to, ByteBuffer packet, SendListener listener);
 
     /**
+     * The size up to which packets for an address should be filled with updates. A larger message is still sent.
+     *
+     * @param to a resolved address
+     * @return bytes; unlimited unless overridden. The configured packet size applies if it is smaller
+     */
+    default int maxPacketBytes(InetSocketAddress to) {
+        return Integer.MAX_VALUE;
+    }
+
+    /**
      * Opens a stream.
      *
      * @param to a resolved address
@@ -115,6 +142,27 @@ public interface Transport {
      */
     default void connectSecurely(InetSocketAddress to, long timeoutNanos, ConnectionHandler handler) {
         throw new UnsupportedOperationException("no certificate");
+    }
+
+    /**
+     * Whether this transport can open streams over QUIC, and accepts them.
+     *
+     * @return false unless overridden
+     */
+    default boolean hasQuic() {
+        return false;
+    }
+
+    /**
+     * Opens a stream like {@link #connectSecurely}, but over QUIC.
+     *
+     * @param to a resolved address
+     * @param timeoutNanos how long to try to connect, in nanoseconds
+     * @param handler notified when the stream is open, or {@linkplain ConnectionHandler#closed closed} if that failed
+     * @throws UnsupportedOperationException unless this transport {@linkplain #hasQuic has QUIC}
+     */
+    default void connectOverQuic(InetSocketAddress to, long timeoutNanos, ConnectionHandler handler) {
+        throw new UnsupportedOperationException("QUIC is off");
     }
 
     /**

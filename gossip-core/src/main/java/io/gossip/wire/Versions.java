@@ -28,6 +28,9 @@ public record Versions(
     /** Added to {@link #protocolMax()} by nodes that accept streams with TLS. No protocol has so high a number. */
     private static final int TLS_FLAG = 16;
 
+    /** Added to {@link #protocolMax()} by nodes that accept QUIC connections. */
+    private static final int QUIC_FLAG = 32;
+
     /**
      * Whether the node accepts streams with TLS. Go nodes relay this along with the version numbers.
      *
@@ -43,8 +46,30 @@ public record Versions(
      * @return a copy
      */
     public Versions withTls() {
+        return with(TLS_FLAG);
+    }
+
+    /**
+     * Whether the node accepts QUIC connections. Go nodes relay this along with the version numbers.
+     *
+     * @return true if it has QUIC turned on
+     */
+    public boolean readsQuic() {
+        return (protocolMax & QUIC_FLAG) != 0;
+    }
+
+    /**
+     * The versions of a node that also accepts QUIC connections.
+     *
+     * @return a copy
+     */
+    public Versions withQuic() {
+        return with(QUIC_FLAG);
+    }
+
+    private Versions with(int flag) {
         return new Versions(
-                protocolMin, protocolMax | TLS_FLAG, protocolCurrent, delegateMin, delegateMax, delegateCurrent);
+                protocolMin, protocolMax | flag, protocolCurrent, delegateMin, delegateMax, delegateCurrent);
     }
 
     /**

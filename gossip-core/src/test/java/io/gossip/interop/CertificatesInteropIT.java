@@ -48,7 +48,8 @@ class CertificatesInteropIT {
                 assertThat(node.serf().join(List.of(go.address())).join().contacted())
                         .isEqualTo(1);
                 assertThat(node.serf().members())
-                        .filteredOn(member -> member.versions().readsTls())
+                        .filteredOn(member -> member.versions().readsTls()
+                                && member.versions().readsQuic())
                         .extracting(Member::name)
                         .containsExactlyInAnyOrder("java-1", "java-2");
             }
@@ -68,6 +69,7 @@ class CertificatesInteropIT {
                 .bind("127.0.0.1", 0)
                 .encryptionKey(KEY)
                 .credentials(AUTHORITY.issue(name).credentials())
+                .quic(true)
                 .certifiedNames(CertifiedNames.PROVEN)
                 .seeds(seed)
                 .start();

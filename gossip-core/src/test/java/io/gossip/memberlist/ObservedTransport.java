@@ -28,6 +28,8 @@ final class ObservedTransport implements Transport {
     @Nullable
     Handler handler;
 
+    int maxPacketBytes = Integer.MAX_VALUE;
+
     ObservedTransport(Transport transport, ObservedLoop loop) {
         this.transport = transport;
         this.loop = loop;
@@ -56,6 +58,11 @@ final class ObservedTransport implements Transport {
     @Override
     public InetSocketAddress localAddress() {
         return transport.localAddress();
+    }
+
+    @Override
+    public int maxPacketBytes(InetSocketAddress to) {
+        return maxPacketBytes;
     }
 
     @Override

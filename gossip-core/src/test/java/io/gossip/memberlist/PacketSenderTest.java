@@ -81,6 +81,31 @@ class PacketSenderTest {
     }
 
     @Test
+    void packetsAreFilledUpToTheLimitOfTheConnection() {
+        MemberEntry b = member("b", Say.VERSIONS);
+        rig.transport.maxPacketBytes = 1_000;
+        for (int i = 0; i < 30; i++) {
+            rig.news.addEncoded("n" + i, Bytes.of(new byte[90]), () -> {});
+        }
+        rig.sender.sendNews(b, null, PacketSender.NOBODY_CARES);
+        assertThat(onlyPacket()).hasSizeBetween(900, 1_000);
+        rig.transport.sent.clear();
+        rig.sender.send(ACK, B, PacketSender.NOBODY_CARES);
+        assertThat(onlyPacket()).hasSizeBetween(900, 1_000);
+    }
+
+    @Test
+    void updateThatIsTooLongForTheConnectionIsStillSent() {
+        MemberEntry b = member("b", Say.VERSIONS);
+        rig.news.addEncoded("long", Bytes.of(new byte[1_100]), () -> {});
+        rig.news.take(new ArrayList<>(), 2, 1_400);
+        rig.news.addEncoded("short", Bytes.of(new byte[10]), () -> {});
+        rig.transport.maxPacketBytes = 1_000;
+        rig.sender.sendNews(b, null, PacketSender.NOBODY_CARES);
+        assertThat(onlyPacket()).hasSizeGreaterThan(1_110);
+    }
+
+    @Test
     void withoutNewsNothingIsSent() {
         MemberEntry b = member("b", Say.VERSIONS);
         assertThat(rig.sender.sendNews(b, null, PacketSender.NOBODY_CARES)).isFalse();

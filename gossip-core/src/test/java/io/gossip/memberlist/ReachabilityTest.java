@@ -12,8 +12,6 @@ import io.gossip.wire.Message.IndirectPing;
 import io.gossip.wire.Message.Nack;
 import io.gossip.wire.Message.Ping;
 import io.gossip.wire.NodeState;
-import java.net.InetSocketAddress;
-import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -21,25 +19,14 @@ import org.junit.jupiter.api.Test;
 /** The node is {@code "a"}; {@code "b"} and {@code "c"} answer that they reach it, or not. */
 class ReachabilityTest {
 
-    private final List<InetSocketAddress> exchanges = new ArrayList<>();
     private final Rig rig = new Rig();
     private final Membership membership = rig.membership;
-    private final Reachability reachability = new Reachability(
-            rig.config,
-            rig.loop,
-            rig.table,
-            membership,
-            rig.pendingAcks,
-            rig.sender,
-            member -> exchanges.add(member),
-            rig.warnings);
+    private final Reachability reachability = rig.parts.reachability;
     private final List<Peer> others = rig.peers("b", "c");
     private boolean reached;
 
     @BeforeEach
     void othersAnswer() {
-        membership.contradictIf(reachability::accused);
-        rig.pinged = reachability::pinged;
         for (Peer other : others) {
             other.on(
                     IndirectPing.class,
@@ -92,11 +79,11 @@ class ReachabilityTest {
     @Test
     void oneThatLacksOnlyUdpIsNotAccusedAndStays() {
         reachability.joined(rig.entry("b"));
-        assertThat(exchanges).isEmpty();
+        assertThat(others.get(0).requests).isEmpty();
         rig.table.changeState(rig.entry("c"), NodeState.LEFT, rig.time.nanoTime());
         reachability.joined(rig.entry("b"));
         rig.advanceMillis(60_000);
-        assertThat(exchanges).hasSize(4);
+        assertThat(others.get(0).requests).hasSize(4);
         assertThat(membership.isWithdrawn()).isFalse();
         assertThat(others.get(0).heard(IndirectPing.class)).hasSize(32);
     }

@@ -1,9 +1,6 @@
 package io.gossip.memberlist;
 
-import io.gossip.runtime.LogLimiter;
-import io.gossip.transport.Connection;
-import io.gossip.transport.ConnectionHandler;
-import io.gossip.transport.Transport;
+import io.gossip.virtual.DirectDispatcher;
 import io.gossip.virtual.VirtualEventLoop;
 import io.gossip.virtual.VirtualNetwork;
 import io.gossip.virtual.VirtualTime;
@@ -16,7 +13,6 @@ import io.gossip.wire.NodeState;
 import io.gossip.wire.PacketFraming;
 import io.gossip.wire.StreamFraming;
 import io.gossip.wire.WireException;
-import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -48,27 +44,24 @@ final class Rig {
     final PacketFraming packets;
     final StreamFraming streams;
     final PortMask ports;
+    final NodeParts parts;
     final MemberTable table;
     final LocalHealth health;
-    final List<BroadcastQueue> queues = new ArrayList<>();
+    final List<BroadcastQueue> queues;
     final PacketSender sender;
     final Gossiper gossiper;
     final BroadcastQueue news;
     final BadInput badInput;
     final Membership membership;
     final StreamClient streamClient;
-    final Warnings warnings = new Warnings(loop);
-    final PendingAcks pendingAcks = new PendingAcks(new SplittableRandom(8));
+    final Warnings warnings;
+    final PendingAcks pendingAcks;
     final Probe.Tools probeTools;
     final FailureDetector failureDetector;
     final AntiEntropy antiEntropy;
     final Joiner joiner;
     final IndirectPings indirectPings;
     final PacketReceiver receiver;
-
-    /** Called for each ping that is answered. */
-    Runnable pinged = () -> {};
-
     final StreamServer streamServer;
 
     Rig() {
@@ -82,108 +75,40 @@ final class Rig {
         packets = new PacketFraming(config.framing(), codec, random);
         streams = new StreamFraming(config.framing(), codec, random);
         ports = new PortMask(config.protocolVersion(), 7946);
-        table = new MemberTable(random, metrics);
-        health = new LocalHealth(config.probing().awarenessMaxMultiplier(), metrics);
-        sender = new PacketSender(config.gossip().packetSize(), packets, codec, transport, queues, metrics);
-        gossiper = new Gossiper(config, loop, table, queues, sender, metrics);
-        news = addQueue();
-        badInput = new BadInput(warnings, new LogLimiter(loop), metrics);
-        Application delegate = new Application(
+        parts = new NodeParts(
+                config,
+                new Environment(
+                        loop, transport, net.resolver(), random, new SplittableRandom(8), new DirectDispatcher()),
                 application.delegate(),
                 MemberlistNode.NOBODY,
                 new DelegateCalls.Inline(application.delegate().events()),
-                config,
-                loop,
-                badInput,
                 metrics);
-        membership = new Membership(
-                config,
-                loop,
-                table,
-                news,
-                ports,
-                delegate,
-                health,
-                new Plausibility(config.admission(), table, badInput),
-                new SecondOpinion(config, table, pendingAcks, sender),
-                new Claims(config, loop, table, sender),
-                warnings,
-                metrics,
-                config.versions(),
-                Identities.UNCHECKED);
-        SecureStreams secured =
-                new SecureStreams(transport, config.framing(), codec, random, table::memberAt, null, badInput);
-        streamClient = new StreamClient(loop, secured, badInput, metrics);
-        probeTools = new Probe.Tools(
-                config,
-                loop,
-                table,
-                membership,
-                delegate,
-                health,
-                pendingAcks,
-                sender,
-                streamClient,
-                Probe.newLimiter(loop),
-                warnings,
-                metrics);
-        failureDetector = new FailureDetector(probeTools);
-        antiEntropy =
-                new AntiEntropy(config, loop, table, membership, delegate, streamClient, metrics, random, warnings);
-        joiner =
-                new Joiner(net.resolver(), antiEntropy, 7946, config.admission().requireNodeNames());
-        indirectPings = new IndirectPings(config, loop, table, ports, pendingAcks, sender, badInput);
-        SourceLimit sources = new SourceLimit(loop, config.input().packetsPerSecondPerSource());
-        receiver = new PacketReceiver(
-                config,
-                sources,
-                packets,
-                table,
-                membership,
-                pendingAcks,
-                indirectPings,
-                () -> pinged.run(),
-                source -> {},
-                sender,
-                new Corrections(config, table, sender),
-                delegate,
-                badInput,
-                metrics);
-        streamServer = new StreamServer(
-                config.streams(),
-                membership::answersTo,
-                loop,
-                sources,
-                secured,
-                antiEntropy,
-                delegate,
-                badInput,
-                metrics);
-        transport.start(new Transport.Handler() {
-            @Override
-            public void packetReceived(InetSocketAddress source, ByteBuffer packet) {
-                receiver.receive(source, packet);
-            }
-
-            @Override
-            public ConnectionHandler connectionAccepted(Connection connection) {
-                return streamServer.accept(connection);
-            }
-        });
+        table = parts.table;
+        health = parts.health;
+        queues = parts.queues;
+        sender = parts.sender;
+        gossiper = parts.gossiper;
+        badInput = parts.badInput;
+        membership = parts.membership;
+        streamClient = parts.streamClient;
+        warnings = parts.warnings;
+        pendingAcks = parts.pendingAcks;
+        probeTools = parts.probeTools;
+        failureDetector = parts.failureDetector;
+        antiEntropy = parts.antiEntropy;
+        joiner = parts.joiner;
+        indirectPings = parts.indirectPings;
+        receiver = parts.receiver;
+        streamServer = parts.streamServer;
+        news = queues.get(0);
+        transport.start(parts);
         membership.announce(Say.addressOf("a"), Bytes.EMPTY, () -> {});
         forget();
     }
 
     /** One more queue, as an application has it. */
     BroadcastQueue addQueue() {
-        BroadcastQueue queue = new BroadcastQueue(
-                sender::encode,
-                config.gossip().retransmitMultiplier(),
-                () -> PacketSender.longestBroadcast(config.gossip().packetSize(), packets),
-                table::size,
-                gossiper::newsQueued);
-        queues.add(queue);
-        return queue;
+        return parts.addBroadcastQueue();
     }
 
     /** A stranger on the network. */
@@ -195,6 +120,7 @@ final class Rig {
     Peer peer(String name) {
         Peer peer = stranger(name);
         membership.alive(Say.alive(name, 1));
+        parts.reachability.stop(); // the first member starts this check
         forget();
         return peer;
     }

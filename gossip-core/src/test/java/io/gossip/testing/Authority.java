@@ -1,8 +1,12 @@
 package io.gossip.testing;
 
 import io.gossip.Credentials;
+import io.gossip.transport.netty.QuicConfig;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.math.BigInteger;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyPair;
 import java.security.KeyPairGenerator;
@@ -15,6 +19,10 @@ import java.time.Instant;
 import java.util.Base64;
 import java.util.Date;
 import java.util.concurrent.atomic.AtomicLong;
+import javax.net.ssl.KeyManagerFactory;
+import javax.net.ssl.TrustManagerFactory;
+import javax.net.ssl.X509ExtendedKeyManager;
+import javax.net.ssl.X509TrustManager;
 import javax.security.auth.x500.X500Principal;
 import org.bouncycastle.asn1.x509.BasicConstraints;
 import org.bouncycastle.asn1.x509.Extension;
@@ -49,14 +57,55 @@ public final class Authority {
 
         /** Credentials with this certificate that trust the given authority. */
         public Credentials credentials(X509Certificate trusted) {
+            return Credentials.of(keyStore(), PASSWORD, trustStore(trusted));
+        }
+
+        /** The same as {@link #credentials()}, for a transport without a node. */
+        public QuicConfig.Certificates certificates() {
             try {
-                KeyStore own = KeyStore.getInstance("PKCS12");
-                own.load(null, null);
-                own.setKeyEntry("node", key, PASSWORD, new Certificate[] {certificate});
-                KeyStore others = KeyStore.getInstance("PKCS12");
-                others.load(null, null);
-                others.setCertificateEntry("authority", trusted);
-                return Credentials.of(own, PASSWORD, others);
+                KeyManagerFactory own = KeyManagerFactory.getInstance("SunX509");
+                own.init(keyStore(), PASSWORD);
+                TrustManagerFactory trusted = TrustManagerFactory.getInstance("PKIX");
+                trusted.init(trustStore(authority));
+                return new QuicConfig.Certificates((X509ExtendedKeyManager) own.getKeyManagers()[0], (X509TrustManager)
+                        trusted.getTrustManagers()[0]);
+            } catch (GeneralSecurityException e) {
+                throw new IllegalStateException(e);
+            }
+        }
+
+        /** Writes a file for another process. */
+        public void save(Path file) throws GeneralSecurityException, IOException {
+            KeyStore store = keyStore();
+            store.setCertificateEntry("authority", authority);
+            try (OutputStream out = Files.newOutputStream(file)) {
+                store.store(out, PASSWORD);
+            }
+        }
+
+        /** Reads what {@link #save} has written. */
+        public static Identity load(Path file) throws GeneralSecurityException, IOException {
+            KeyStore store = KeyStore.getInstance(file.toFile(), PASSWORD);
+            return new Identity(
+                    (X509Certificate) store.getCertificate("node"),
+                    (PrivateKey) store.getKey("node", PASSWORD),
+                    (X509Certificate) store.getCertificate("authority"));
+        }
+
+        private KeyStore keyStore() {
+            return store("node", new KeyStore.PrivateKeyEntry(key, new Certificate[] {certificate}), PASSWORD);
+        }
+
+        private static KeyStore trustStore(X509Certificate trusted) {
+            return store("authority", new KeyStore.TrustedCertificateEntry(trusted), null);
+        }
+
+        private static KeyStore store(String alias, KeyStore.Entry entry, char[] password) {
+            try {
+                KeyStore store = KeyStore.getInstance("PKCS12");
+                store.load(null, null);
+                store.setEntry(alias, entry, new KeyStore.PasswordProtection(password));
+                return store;
             } catch (GeneralSecurityException | IOException e) {
                 throw new IllegalStateException(e);
             }
@@ -76,8 +125,8 @@ public final class Authority {
     /** Creates an authority that trusts itself. */
     public Authority(String name) {
         this.name = name;
-        keys = newKeys();
-        certificate = sign(name, keys, name, keys.getPrivate(), true, Duration.ZERO, Duration.ofDays(1));
+        keys = newKeys("EC", 256);
+        certificate = sign(name, keys, name, keys.getPrivate(), true, inHours(-1), inHours(24));
     }
 
     /** The certificate of the authority. */
@@ -92,23 +141,37 @@ public final class Authority {
 
     /** Issues a certificate that is valid for a day. */
     public Identity issue(String node) {
-        return issue(node, Duration.ZERO, Duration.ofDays(1));
+        return issue(node, "EC", 256);
+    }
+
+    /** Issues a certificate for another kind of key. */
+    public Identity issue(String node, String algorithm, int bits) {
+        return issue(node, newKeys(algorithm, bits), inHours(-1), inHours(24));
+    }
+
+    /** Issues a certificate for a certain time. */
+    public Identity issue(String node, Instant from, Instant until) {
+        return issue(node, newKeys("EC", 256), from, until);
     }
 
     /** Issues a certificate that expired an hour ago. */
     public Identity issueExpired(String node) {
-        return issue(node, Duration.ofDays(1), Duration.ofHours(-1));
+        return issue(node, inHours(-24), inHours(-1));
     }
 
-    private Identity issue(String node, Duration ago, Duration valid) {
-        KeyPair own = newKeys();
-        return new Identity(sign(node, own, name, keys.getPrivate(), false, ago, valid), own.getPrivate(), certificate);
+    private Identity issue(String node, KeyPair own, Instant from, Instant until) {
+        return new Identity(
+                sign(node, own, name, keys.getPrivate(), false, from, until), own.getPrivate(), certificate);
     }
 
-    private static KeyPair newKeys() {
+    private static Instant inHours(int hours) {
+        return Instant.now().plus(Duration.ofHours(hours));
+    }
+
+    private static KeyPair newKeys(String algorithm, int bits) {
         try {
-            KeyPairGenerator generator = KeyPairGenerator.getInstance("EC");
-            generator.initialize(256);
+            KeyPairGenerator generator = KeyPairGenerator.getInstance(algorithm);
+            generator.initialize(bits);
             return generator.generateKeyPair();
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException(e);
@@ -121,15 +184,14 @@ public final class Authority {
             String issuer,
             PrivateKey issuerKey,
             boolean ca,
-            Duration ago,
-            Duration valid) {
+            Instant from,
+            Instant until) {
         try {
-            Instant now = Instant.now();
             JcaX509v3CertificateBuilder builder = new JcaX509v3CertificateBuilder(
                     new X500Principal("CN=" + issuer),
                     BigInteger.valueOf(SERIAL.incrementAndGet()),
-                    Date.from(now.minus(ago).minusSeconds(60)),
-                    Date.from(now.plus(valid)),
+                    Date.from(from),
+                    Date.from(until),
                     new X500Principal("CN=" + subject),
                     keys.getPublic());
             builder.addExtension(Extension.basicConstraints, true, new BasicConstraints(ca));

@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.GeneralSecurityException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
@@ -199,7 +200,7 @@ public final class Hosts implements AutoCloseable {
     }
 
     /** The program of such a node: runs until it is killed, or the test is gone. */
-    public static void main(String[] settings) throws IOException {
+    public static void main(String[] settings) throws IOException, GeneralSecurityException {
         GossipBuilder builder = Gossip.builder().bind("0.0.0.0", 7946);
         for (String setting : settings) {
             String value = setting.substring(setting.indexOf('=') + 1);
@@ -207,6 +208,9 @@ public final class Hosts implements AutoCloseable {
                 case "name" -> builder.name(value);
                 case "seeds" -> builder.seeds(value.split(","));
                 case "advertise" -> builder.advertise(value, 0);
+                case "quic" ->
+                    builder.quic(true)
+                            .credentials(Authority.Identity.load(Path.of(value)).credentials());
                 default -> throw new IllegalArgumentException(setting);
             }
         }

@@ -3,43 +3,43 @@ package io.gossip.benchmarks.codecs;
 import io.gossip.CertifiedNames;
 import io.gossip.Gossip;
 import io.gossip.GossipBuilder;
+import io.gossip.GossipMemberlist;
 import io.gossip.GossipNode;
+import io.gossip.memberlist.CompositeDelegate;
+import io.gossip.memberlist.Memberlist;
+import io.gossip.memberlist.NodeDelegate;
 import io.gossip.runtime.netty.NettyEventLoops;
 import io.gossip.testing.Authority;
+import io.gossip.wire.Address;
 import io.gossip.wire.Bytes;
 import io.gossip.wire.Compressor;
 import io.gossip.wire.FramingConfig;
 import io.gossip.wire.Keyring;
-import io.gossip.wire.Message;
 import io.gossip.wire.Message.PushPull;
 import io.gossip.wire.Message.PushPullNode;
 import io.gossip.wire.MsgpackCodec;
-import io.gossip.wire.PacketFraming;
 import io.gossip.wire.StreamFraming;
-import io.gossip.wire.WireException;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
-import java.net.Socket;
 import java.nio.ByteBuffer;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.security.cert.CertificateEncodingException;
+import java.time.Duration;
 import java.util.ArrayList;
-import java.util.EnumMap;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
-import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
-import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.ToDoubleFunction;
 import java.util.function.UnaryOperator;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.bouncycastle.util.encoders.Hex;
 
 /**
- * What a shared key and certificates cost: per packet, per exchange of state, and when a node joins. Prints the
- * rows of a table. {@code Protection [nodes] [rounds]}
+ * What a shared key, certificates and QUIC cost, on real sockets. Prints the rows of a table. It counts all bytes on
+ * loopback, so it needs a Linux network namespace of its own. {@code Protection [nodes] [rounds]}
  */
 public final class Protection {
 
@@ -47,14 +47,17 @@ public final class Protection {
     private static final Bytes KEY =
             Bytes.of(Hex.decode("000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f"));
     private static final int PACKET_BYTES = 300;
-    private static final int PACKETS = 200_000;
+    private static final int PACKETS = 30_000;
+    private static final int STREAMS = 100;
+    private static final int JOINS = 5;
 
     /** The ways to protect a cluster. */
     private enum Way {
         NOTHING("no protection"),
         KEY("a shared key"),
         CERTIFICATES("certificates"),
-        NAMES("certificates with `verified` names");
+        NAMES("certificates with `verified` names"),
+        QUIC("certificates with QUIC");
 
         private final String text;
 
@@ -67,6 +70,7 @@ public final class Protection {
                 case NOTHING -> builder;
                 case KEY -> builder.encryptionKey(Protection.KEY.toArray());
                 case CERTIFICATES -> builder.credentials(AUTHORITY.issue(node).credentials());
+                case QUIC -> CERTIFICATES.apply(builder, node).quic(true);
                 case NAMES ->
                     builder.credentials(AUTHORITY.issue(node).credentials()).certifiedNames(CertifiedNames.VERIFIED);
             };
@@ -83,143 +87,146 @@ public final class Protection {
      */
     public static void main(String[] args) throws Exception {
         int nodes = args.length > 0 ? Integer.parseInt(args[0]) : 30;
-        int rounds = args.length > 1 ? Integer.parseInt(args[1]) : 5;
-        Map<Way, List<Double>> results = new EnumMap<>(Way.class);
-        for (int round = 0; round <= rounds; round++) { // the first one warms up
-            for (Way way : Way.values()) {
-                double millis = joinMillis(way, nodes);
-                if (round > 0) {
-                    results.computeIfAbsent(way, any -> new ArrayList<>()).add(millis);
-                }
+        int rounds = args.length > 1 ? Integer.parseInt(args[1]) : 3;
+        List<Cluster> clusters = new ArrayList<>();
+        for (Way way : Way.values()) {
+            clusters.add(new Cluster(way));
+        }
+        for (int round = 0; round <= rounds; round++) {
+            for (Cluster cluster : clusters) {
+                cluster.measureMessages();
             }
         }
-        System.out.printf(
-                "| | time for a packet | bytes added | bytes to open a stream | exchange of state with 10, 100, 1,000 members | join %d others |%n",
-                nodes);
-        System.out.println("| --- | --- | --- | --- | --- | --- |");
-        for (Way way : Way.values()) {
-            List<Double> measured = results.getOrDefault(way, List.of());
+        for (Cluster cluster : clusters) {
+            cluster.measureMembership(nodes, rounds);
+        }
+        System.out.println(
+                "| | packet | stream | state of 10, 100, 1,000 members | idle, per node and minute | join |");
+        clusters.forEach(Cluster::print);
+        System.exit(0);
+    }
+
+    /** The nodes that are protected in one way, on one thread, and their results. */
+    private static final class Cluster {
+
+        private final Way way;
+        private final NettyEventLoops loops = new NettyEventLoops("protection", 1);
+        private final Executor events = Executors.newSingleThreadExecutor();
+        private final List<GossipNode> nodes = new ArrayList<>();
+        private final List<Cost> packets = new ArrayList<>();
+        private final List<Cost> streams = new ArrayList<>();
+        private final List<Double> idleMillis = new ArrayList<>();
+        private final List<Double> joinMillis = new ArrayList<>();
+        private final Semaphore arrived = new Semaphore(0);
+
+        /** The time until one message has arrived, and the bytes of all IP packets that it causes. */
+        private record Cost(double micros, double bytes) {}
+
+        Cluster(Way way) {
+            this.way = way;
+        }
+
+        void measureMessages() throws Exception {
+            CompositeDelegate delegate = CompositeDelegate.none().withNode(new NodeDelegate() {
+                @Override
+                public void messageReceived(Bytes payload) {
+                    arrived.release();
+                }
+            });
+            byte[] content = new byte[PACKET_BYTES];
+            new SecureRandom().nextBytes(content);
+            try (GossipMemberlist first = node("sender").startMemberlist(delegate);
+                    GossipMemberlist second = node("receiver").startMemberlist(delegate)) {
+                Memberlist sender = first.memberlist();
+                Address to = second.memberlist().self().address();
+                sender.join(List.of(to.toString())).join();
+                Thread.sleep(2_000); // the gossip about the join ends
+                streams.add(cost(
+                        STREAMS,
+                        () -> sender.sendReliable(to, Bytes.of(content)).join()));
+                packets.add(cost(
+                        PACKETS,
+                        () -> sender.sendBestEffort(to, Bytes.of(content)).join()));
+            }
+        }
+
+        private Cost cost(int times, Runnable send) throws Exception {
+            long bytes = loopbackBytes();
+            long began = System.nanoTime();
+            for (int i = 0; i < times; i++) {
+                send.run();
+                arrived.acquire();
+            }
+            return new Cost((System.nanoTime() - began) / 1e3 / times, (double) (loopbackBytes() - bytes) / times);
+        }
+
+        /** Starts one more node, and returns the milliseconds until it knows all others. */
+        double join() throws InterruptedException {
+            GossipBuilder builder = node("node" + nodes.size());
+            if (!nodes.isEmpty()) {
+                builder.seeds(nodes.get(0).advertisedAddress().toString());
+            }
+            long began = System.nanoTime();
+            GossipNode node = builder.start();
+            nodes.add(node);
+            while (node.serf().members().size() < nodes.size()) {
+                LockSupport.parkNanos(100_000);
+            }
+            double millis = (System.nanoTime() - began) / 1e6;
+            Thread.sleep(100);
+            return millis;
+        }
+
+        void measureMembership(int size, int rounds) throws InterruptedException {
+            while (nodes.size() < size) {
+                join();
+            }
+            for (int round = 0; round <= rounds; round++) {
+                Duration before = QuicCost.cpu();
+                Thread.sleep(30_000);
+                idleMillis.add(2.0 * QuicCost.cpu().minus(before).toMillis() / size);
+            }
+            for (int round = 0; round <= JOINS; round++) {
+                joinMillis.add(join());
+                Thread.sleep(500);
+            }
+            nodes.forEach(GossipNode::shutdown);
+        }
+
+        private GossipBuilder node(String name) {
+            return way.apply(
+                    Gossip.builder()
+                            .name(name)
+                            .bind("127.0.0.1", 0)
+                            .eventLoops(loops)
+                            .eventExecutor(events),
+                    name);
+        }
+
+        void print() {
             System.out.printf(
                     Locale.ROOT,
-                    "| %s | %.1f µs | %d | %,d | %s | %.0f ms |%n",
+                    "| %s | %.0f µs, %.0f B | %.2f ms, %,.0f B | %,d, %,d, %,d B | %.0f ms | %.0f ms |%n",
                     way.text,
-                    packetMicros(way),
-                    way == Way.NOTHING ? 0 : 29,
-                    lookupBytes(way) - lookupBytes(Way.NOTHING),
-                    Stream.of(10, 100, 1_000)
-                                    .map(members -> String.format(Locale.ROOT, "%,d", stateBytes(way, members)))
-                                    .collect(Collectors.joining(", "))
-                            + " B",
-                    median(measured));
-        }
-        System.exit(0); // the threads of the last cluster may still be idle
-    }
-
-    /** The time until one more node knows all others. */
-    private static double joinMillis(Way way, int size) throws Exception {
-        ExecutorService events = Executors.newFixedThreadPool(2);
-        List<GossipNode> nodes = new ArrayList<>();
-        try (NettyEventLoops loops = new NettyEventLoops("protection", 2)) {
-            for (int i = 0; i < size; i++) {
-                nodes.add(start(way, "node" + i, loops, events, nodes));
-            }
-            awaitMembers(nodes, size);
-            long joining = System.nanoTime();
-            GossipNode late = start(way, "late", loops, events, nodes);
-            nodes.add(late);
-            awaitMembers(List.of(late), size + 1);
-            double millis = (System.nanoTime() - joining) / 1e6;
-            nodes.forEach(GossipNode::shutdown);
-            return millis;
-        } finally {
-            events.shutdown();
+                    median(packets, Cost::micros),
+                    median(packets, Cost::bytes),
+                    median(streams, Cost::micros) / 1e3,
+                    median(streams, Cost::bytes),
+                    stateBytes(way, 10),
+                    stateBytes(way, 100),
+                    stateBytes(way, 1_000),
+                    median(idleMillis, Double::doubleValue),
+                    median(joinMillis, Double::doubleValue));
         }
     }
 
-    private static GossipNode start(
-            Way way, String name, NettyEventLoops loops, ExecutorService events, List<GossipNode> seeds) {
-        GossipBuilder builder = Gossip.builder()
-                .name(name)
-                .bind("127.0.0.1", 0)
-                .eventLoops(loops)
-                .eventExecutor(events);
-        if (!seeds.isEmpty()) {
-            builder.seeds(seeds.get(0).advertisedAddress().toString());
-        }
-        return way.apply(builder, name).start();
+    private static long loopbackBytes() throws IOException {
+        return Files.readAllLines(Path.of("/proc/net/dev")).stream()
+                .map(line -> line.strip().split("[: ]+", -1))
+                .filter(words -> words[0].equals("lo"))
+                .mapToLong(words -> Long.parseLong(words[1]))
+                .sum();
     }
-
-    private static void awaitMembers(List<GossipNode> nodes, int size) throws InterruptedException {
-        while (!nodes.stream().allMatch(node -> node.serf().members().size() == size)) {
-            Thread.sleep(1);
-        }
-    }
-
-    /** All bytes, in both directions, of a stream on which a client asks for the state of a single node. */
-    private static long lookupBytes(Way way) throws IOException, InterruptedException {
-        AtomicLong bytes = new AtomicLong();
-        try (GossipNode node = way.apply(Gossip.builder().name("node").bind("127.0.0.1", 0), "node")
-                        .start();
-                ServerSocket between = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            Thread relay = new Thread(() -> relay(between, node.localAddress().getPort(), bytes));
-            relay.start();
-            way.apply(Gossip.builder(), "client")
-                    .seeds("127.0.0.1:" + between.getLocalPort())
-                    .lookup("none");
-            relay.join();
-        }
-        return bytes.get();
-    }
-
-    private static void relay(ServerSocket between, int port, AtomicLong bytes) {
-        try (Socket client = between.accept();
-                Socket node = new Socket(InetAddress.getLoopbackAddress(), port)) {
-            Thread back = new Thread(() -> copy(node, client, bytes));
-            back.start();
-            copy(client, node, bytes);
-            back.join();
-        } catch (IOException | InterruptedException e) {
-            throw new IllegalStateException(e);
-        }
-    }
-
-    private static void copy(Socket from, Socket to, AtomicLong bytes) {
-        try {
-            bytes.addAndGet(from.getInputStream().transferTo(to.getOutputStream()));
-            to.shutdownOutput();
-        } catch (IOException e) {
-            // the other side has closed the stream
-        }
-    }
-
-    /** Sealing and opening a packet; the least of five measurements. */
-    private static double packetMicros(Way way) {
-        PacketFraming framing = new PacketFraming(
-                framing(way != Way.NOTHING),
-                new MsgpackCodec(FramingConfig.plain().limits()),
-                new SecureRandom());
-        byte[] content = new byte[PACKET_BYTES];
-        content[0] = 8; // a user message
-        double least = Double.MAX_VALUE;
-        for (int round = 0; round < 6; round++) {
-            long began = System.nanoTime();
-            for (int i = 0; i < PACKETS; i++) {
-                framing.open(framing.seal(ByteBuffer.wrap(content), false), IGNORED);
-            }
-            least = Math.min(least, (System.nanoTime() - began) / 1e3 / PACKETS);
-        }
-        return least;
-    }
-
-    private static final PacketFraming.Sink IGNORED = new PacketFraming.Sink() {
-        @Override
-        public void message(Message message) {}
-
-        @Override
-        public void rejected(WireException why) {
-            throw new IllegalStateException(why);
-        }
-    };
 
     private static int stateBytes(Way way, int members) {
         PushPull state = States.of(members);
@@ -269,7 +276,9 @@ public final class Protection {
         return FramingConfig.plain().withKeyring(keyring).withCompressors(List.of(Compressor.named("deflate")));
     }
 
-    private static double median(List<Double> measured) {
-        return measured.stream().sorted().skip(measured.size() / 2).findFirst().orElseThrow();
+    /** Leaves out the first result, which warms up. */
+    private static <T> double median(List<T> results, ToDoubleFunction<T> figure) {
+        double[] sorted = results.stream().skip(1).mapToDouble(figure).sorted().toArray();
+        return sorted[sorted.length / 2];
     }
 }

@@ -34,14 +34,14 @@ record BoundSockets(Channel tcp, Channel udp, InetSocketAddress address) {
      *
      * @param loop the node's loop; accepted streams are registered with it as well
      * @param config the limits
-     * @param doorman limits the number of accepted streams
+     * @param limit limits the number of accepted streams
      * @param acceptor handles the accepted streams within the limits
      * @param packets receives packets
      */
     record Plan(
             NettyEventLoop loop,
             NettyTransportConfig config,
-            ChannelHandler doorman,
+            ChannelHandler limit,
             ChannelHandler acceptor,
             ChannelHandler packets) {}
 
@@ -72,7 +72,7 @@ record BoundSockets(Channel tcp, Channel udp, InetSocketAddress address) {
     private static Channel tcp(Plan plan) {
         Channel channel = new NioServerSocketChannel();
         channel.config().setAutoRead(false);
-        channel.pipeline().addLast(plan.doorman, plan.acceptor);
+        channel.pipeline().addLast(plan.limit, plan.acceptor);
         return channel;
     }
 

@@ -6,6 +6,7 @@ import io.gossip.transport.Transport;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.socket.DatagramPacket;
+import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -20,6 +21,7 @@ final class DatagramReceiver extends InboundHandler {
     private final LogLimiter limiter;
     private final byte[] scratch;
     private Transport.@Nullable Handler handler;
+    private @Nullable QuicEndpoint quic;
 
     /**
      * Creates a receiver that does not deliver anything yet.
@@ -38,35 +40,50 @@ final class DatagramReceiver extends InboundHandler {
         this.handler = receiver;
     }
 
+    /** Sets the endpoint that receives the QUIC packets of the socket. */
+    void shareWith(QuicEndpoint endpoint) {
+        this.quic = endpoint;
+    }
+
     @Override
     public void channelRead(ChannelHandlerContext ctx, Object message) {
         loop.inputHandled();
         DatagramPacket packet = (DatagramPacket) message;
+        if (quic != null && QuicPackets.isQuic(packet.content())) {
+            quic.read(packet);
+            return;
+        }
         try {
-            deliver(packet);
+            if (handler != null && QuicPackets.startsHandshake(packet.content())) {
+                handler.connectionInsecure(
+                        packet.sender(),
+                        "a QUIC handshake, but QUIC is off on this node. Let the sender reach this port over TCP, or"
+                                + " turn on quic (gossip.ssl.quic)");
+            } else {
+                deliver(packet.sender(), packet.content());
+            }
         } finally {
             packet.release();
         }
     }
 
-    private void deliver(DatagramPacket packet) {
+    /** Passes a packet to the node. */
+    void deliver(InetSocketAddress sender, ByteBuf content) {
         Transport.Handler receiver = handler;
-        ByteBuf content = packet.content();
         int length = content.readableBytes();
         if (receiver == null || length == 0) {
             return;
         }
         content.readBytes(scratch, 0, length);
         try {
-            receiver.packetReceived(packet.sender(), ByteBuffer.wrap(scratch, 0, length));
+            receiver.packetReceived(sender, ByteBuffer.wrap(scratch, 0, length));
         } catch (Error e) {
             loop.failed(this, e);
         } catch (RuntimeException e) {
             limiter.log(
                     "handler",
-                    packet.sender().getAddress(),
-                    more -> log.error(
-                            "Failed to handle a packet from {} ({} more like this)", packet.sender(), more, e));
+                    sender.getAddress(),
+                    more -> log.error("Failed to handle a packet from {} ({} more like this)", sender, more, e));
         }
     }
 

@@ -4,6 +4,7 @@ import io.gossip.runtime.EventLoop;
 import io.gossip.runtime.LogLimiter;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
+import io.netty.util.concurrent.Future;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.HashMap;
@@ -58,7 +59,6 @@ final class InboundLimit extends InboundHandler {
     }
 
     @Override
-    @SuppressWarnings("NonAtomicVolatileUpdate") // one writer
     public void channelRead(ChannelHandlerContext ctx, Object message) {
         Channel accepted = (Channel) message;
         restNanos = FIRST_REST_NANOS;
@@ -66,20 +66,34 @@ final class InboundLimit extends InboundHandler {
             accepted.unsafe().closeForcibly(); // already closed by the peer
             return;
         }
-        InetAddress peer = remote.getAddress();
-        if (overall >= maxOverall || perPeer.getOrDefault(peer, 0) >= maxPerPeer) {
-            refused++;
+        if (admits(remote)) {
+            count(remote, accepted.closeFuture());
+            ctx.fireChannelRead(accepted);
+        } else {
             accepted.unsafe().closeForcibly();
-            onRefused.accept(remote);
-            return;
         }
+    }
+
+    /** Whether a peer may open another stream; reports the refusal if not. */
+    @SuppressWarnings("NonAtomicVolatileUpdate") // one writer
+    boolean admits(InetSocketAddress remote) {
+        if (overall < maxOverall && perPeer.getOrDefault(remote.getAddress(), 0) < maxPerPeer) {
+            return true;
+        }
+        refused++;
+        onRefused.accept(remote);
+        return false;
+    }
+
+    /** Counts a stream until it has ended. */
+    void count(InetSocketAddress remote, Future<Void> ended) {
+        InetAddress peer = remote.getAddress();
         overall++;
         perPeer.merge(peer, 1, Integer::sum);
-        accepted.closeFuture().addListener(closed -> {
+        ended.addListener(closed -> {
             overall--;
             perPeer.computeIfPresent(peer, (address, count) -> count == 1 ? null : count - 1);
         });
-        ctx.fireChannelRead(accepted);
     }
 
     @Override

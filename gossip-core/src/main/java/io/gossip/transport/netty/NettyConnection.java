@@ -1,8 +1,6 @@
 package io.gossip.transport.netty;
 
-import io.gossip.runtime.LogLimiter;
 import io.gossip.runtime.Timer;
-import io.gossip.runtime.netty.NettyEventLoop;
 import io.gossip.transport.Connection;
 import io.gossip.transport.ConnectionHandler;
 import io.gossip.transport.PeerWithoutTlsException;
@@ -25,7 +23,6 @@ import java.net.SocketTimeoutException;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.Objects;
-import java.util.function.BiConsumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -67,7 +64,7 @@ final class NettyConnection extends InboundHandler implements Connection {
 
     private final SocketChannel channel;
     private final InetSocketAddress remote;
-    private final Surroundings node;
+    private final StreamContext node;
     private final ChannelFutureListener cutIfUnsent;
 
     private @Nullable ConnectionHandler handler;
@@ -82,22 +79,6 @@ final class NettyConnection extends InboundHandler implements Connection {
     private Timer closing = () -> {};
 
     /**
-     * Common to all streams of a transport.
-     *
-     * @param loop the node's loop
-     * @param limiter limits the log
-     * @param config the limits
-     * @param tls adds TLS to a stream, or null if this node has no certificate
-     * @param onInsecure called for an accepted stream whose TLS handshake failed, with the reason
-     */
-    record Surroundings(
-            NettyEventLoop loop,
-            LogLimiter limiter,
-            NettyTransportConfig config,
-            @Nullable TlsStreams tls,
-            BiConsumer<InetSocketAddress, String> onInsecure) {}
-
-    /**
      * Creates a stream without opening it.
      *
      * @param channel the socket
@@ -106,7 +87,7 @@ final class NettyConnection extends InboundHandler implements Connection {
      * @param handler the handler of a stream opened by this node, or null for one opened by the peer
      */
     NettyConnection(
-            SocketChannel channel, InetSocketAddress remote, Surroundings node, @Nullable ConnectionHandler handler) {
+            SocketChannel channel, InetSocketAddress remote, StreamContext node, @Nullable ConnectionHandler handler) {
         this.channel = channel;
         this.remote = remote;
         this.node = node;
@@ -123,11 +104,13 @@ final class NettyConnection extends InboundHandler implements Connection {
      * handler is assigned when the first bytes have shown whether the stream uses TLS.
      */
     void accepted(Function<Connection, ConnectionHandler> acceptor) {
-        Duration limit = node.config.inboundDeadline();
-        deadline = node.loop.schedule(
-                limit.toNanos(),
-                () -> cut(new SocketTimeoutException("stream from " + remote + " was still open after " + limit)));
-        if (node.tls == null) {
+        Duration limit = node.config().inboundDeadline();
+        deadline = node.loop()
+                .schedule(
+                        limit.toNanos(),
+                        () -> cut(new SocketTimeoutException(
+                                "stream from " + remote + " was still open after " + limit)));
+        if (node.tls() == null) {
             introduce(acceptor);
         } else {
             this.acceptor = acceptor;
@@ -163,7 +146,7 @@ final class NettyConnection extends InboundHandler implements Connection {
     /** Adds TLS, and continues when both ends have accepted each other's certificate. */
     private void secure(boolean client, long timeoutMillis, Runnable then) {
         guarded(() -> {
-            SslHandler added = Objects.requireNonNull(node.tls).addTo(channel, client, timeoutMillis);
+            SslHandler added = Objects.requireNonNull(node.tls()).addTo(channel, client, timeoutMillis);
             tls = added;
             handshaking = true;
             added.handshakeFuture().addListener(outcome -> {
@@ -183,7 +166,7 @@ final class NettyConnection extends InboundHandler implements Connection {
             state = State.CLOSED;
             tell(why);
             if (accepted) {
-                node.onInsecure.accept(remote, String.valueOf(why.getMessage()));
+                node.onInsecure().accept(remote, String.valueOf(why.getMessage()));
             }
         }
     }
@@ -205,7 +188,8 @@ final class NettyConnection extends InboundHandler implements Connection {
         }
         ByteBuffer source = bytes.duplicate();
         if (source.remaining() >= channel.bytesBeforeUnwritable()) {
-            cut(new IOException("more than " + node.config.writeBufferBytes() + " bytes wait to be sent to " + remote));
+            cut(new IOException(
+                    "more than " + node.config().writeBufferBytes() + " bytes wait to be sent to " + remote));
             return;
         }
         while (source.hasRemaining()) {
@@ -224,10 +208,11 @@ final class NettyConnection extends InboundHandler implements Connection {
             return;
         }
         state = State.CLOSING;
-        closing = node.loop.schedule(
-                node.config.closeTimeout().toNanos(),
-                () -> cut(new SocketTimeoutException(
-                        "could not send everything to " + remote + " in " + node.config.closeTimeout())));
+        closing = node.loop()
+                .schedule(
+                        node.config().closeTimeout().toNanos(),
+                        () -> cut(new SocketTimeoutException("could not send everything to " + remote + " in "
+                                + node.config().closeTimeout())));
         // Sent after everything queued: if this succeeds, so has the rest.
         ChannelFuture last = tls == null ? channel.writeAndFlush(Unpooled.EMPTY_BUFFER) : tls.closeOutbound();
         last.addListener(flushed -> {
@@ -281,30 +266,27 @@ final class NettyConnection extends InboundHandler implements Connection {
         }
         channel.shutdownOutput();
         closing.cancel();
-        closing = node.loop.schedule(LINGER_NANOS, this::closeSocket);
+        closing = node.loop().schedule(LINGER_NANOS, this::closeSocket);
     }
 
     @Override
     public void channelRead(ChannelHandlerContext ctx, Object message) {
-        node.loop.inputHandled();
+        node.loop().inputHandled();
         ByteBuf bytes = (ByteBuf) message;
         Function<Connection, ConnectionHandler> waiting = acceptor;
         if (waiting != null && bytes.isReadable()) {
             acceptor = null;
             if (bytes.getUnsignedByte(bytes.readerIndex()) == TlsStreams.HANDSHAKE_RECORD) {
-                secure(false, node.config.inboundDeadline().toMillis(), () -> introduce(waiting));
+                secure(false, node.config().inboundDeadline().toMillis(), () -> introduce(waiting));
                 channel.pipeline().fireChannelRead(bytes);
                 return;
             }
             introduce(waiting);
         }
-        byte[] scratch = node.loop.memory().scratch();
         try {
             while (bytes.isReadable() && state == State.OPEN && handler != null) {
-                int length = Math.min(bytes.readableBytes(), scratch.length);
-                bytes.readBytes(scratch, 0, length);
                 ConnectionHandler receiver = handler;
-                guarded(() -> receiver.received(this, ByteBuffer.wrap(scratch, 0, length)));
+                guarded(() -> receiver.received(this, node.nextPiece(bytes)));
             }
         } finally {
             bytes.release();
@@ -314,7 +296,7 @@ final class NettyConnection extends InboundHandler implements Connection {
     @Override
     public void userEventTriggered(ChannelHandlerContext ctx, Object event) {
         if (event == ChannelInputShutdownEvent.INSTANCE) {
-            node.loop.inputHandled();
+            node.loop().inputHandled();
             peerEnded = true;
             if (handshaking) {
                 cut(new PeerWithoutTlsException());
@@ -340,9 +322,9 @@ final class NettyConnection extends InboundHandler implements Connection {
 
     @Override
     public void exceptionCaught(ChannelHandlerContext ctx, Throwable cause) {
-        node.loop.inputHandled();
+        node.loop().inputHandled();
         if (cause instanceof Error) {
-            node.loop.failed(this, cause);
+            node.loop().failed(this, cause);
         }
         cut(tls == null || !(cause instanceof DecoderException) ? cause : TlsFailure.explain(cause));
     }
@@ -362,21 +344,10 @@ final class NettyConnection extends InboundHandler implements Connection {
     /** Uses a separate task, so that the handler is not notified while one of its own calls is running. */
     private void inform(ConnectionHandler informed) {
         Throwable cause = endedBy;
-        node.loop.execute(() -> informed.closed(cause));
+        node.loop().execute(() -> informed.closed(cause));
     }
 
     private void guarded(Runnable call) {
-        try {
-            call.run();
-        } catch (Error e) {
-            node.loop.failed(this, e);
-            cut(e);
-        } catch (RuntimeException e) {
-            node.limiter.log(
-                    "handler",
-                    remote.getAddress(),
-                    more -> log.error("Failed to handle the stream with {} ({} more like this)", remote, more, e));
-            cut(e);
-        }
+        node.guard(this, call, this::cut);
     }
 }

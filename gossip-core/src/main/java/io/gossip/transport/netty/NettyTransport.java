@@ -31,7 +31,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * UDP and TCP on one port, both on the node's own event loop.
+ * UDP, TCP and optionally QUIC on one port, all on the node's own event loop.
  *
  * <p>Packets are sent from the bound socket and flushed one by one: every datagram needs a system call anyway, so
  * collecting them would save nothing and would delay probes. If the operating system accepts no more packets, up to
@@ -46,10 +46,11 @@ public final class NettyTransport implements Transport {
 
     private final NettyEventLoop loop;
     private final NettyTransportConfig config;
-    private final NettyConnection.Surroundings surroundings;
-    private final InboundLimit doorman;
+    private final StreamContext streams;
+    private final InboundLimit limit;
     private final DatagramReceiver packets;
     private final BoundSockets sockets;
+    private final @Nullable QuicEndpoint quic;
     private final Promise<Void> allClosed;
 
     /** All streams that are not closed yet, including those that wait for the peer to close. */
@@ -62,14 +63,15 @@ public final class NettyTransport implements Transport {
             NettyEventLoop loop,
             InetSocketAddress address,
             NettyTransportConfig config,
-            @Nullable Supplier<SSLEngine> engines) {
+            @Nullable Supplier<SSLEngine> engines,
+            @Nullable QuicConfig quicConfig) {
         this.loop = loop;
         this.config = config;
         this.allClosed = loop.nettyLoop().newPromise();
         LogLimiter limiter = new LogLimiter(loop);
-        this.surroundings = new NettyConnection.Surroundings(
+        this.streams = new StreamContext(
                 loop, limiter, config, engines == null ? null : new TlsStreams(engines), this::tellInsecure);
-        this.doorman = new InboundLimit(
+        this.limit = new InboundLimit(
                 loop,
                 limiter,
                 config.maxInboundConnections(),
@@ -82,7 +84,8 @@ public final class NettyTransport implements Transport {
                 accept((SocketChannel) message);
             }
         };
-        this.sockets = BoundSockets.bind(address, new BoundSockets.Plan(loop, config, doorman, acceptor, packets));
+        this.sockets = BoundSockets.bind(address, new BoundSockets.Plan(loop, config, limit, acceptor, packets));
+        this.quic = quicConfig == null ? null : new QuicEndpoint(quicConfig, streams, sockets.udp(), limit, packets);
     }
 
     /**
@@ -95,7 +98,7 @@ public final class NettyTransport implements Transport {
      * @throws io.gossip.transport.BindFailedException if the address cannot be bound
      */
     public static NettyTransport bind(NettyEventLoop loop, InetSocketAddress address, NettyTransportConfig config) {
-        return bind(loop, address, config, null);
+        return bind(loop, address, config, null, null);
     }
 
     /**
@@ -106,6 +109,7 @@ public final class NettyTransport implements Transport {
      * @param address a resolved address; with port 0, a port that is free for both protocols is chosen
      * @param config the limits
      * @param engines creates the engine of each stream with TLS, on the loop; null if the node has no certificate
+     * @param quic the settings of QUIC, which needs {@code engines} as well; null for none
      * @return a transport, inactive until started
      * @throws io.gossip.transport.BindFailedException if the address cannot be bound
      */
@@ -113,11 +117,12 @@ public final class NettyTransport implements Transport {
             NettyEventLoop loop,
             InetSocketAddress address,
             NettyTransportConfig config,
-            @Nullable Supplier<SSLEngine> engines) {
+            @Nullable Supplier<SSLEngine> engines,
+            @Nullable QuicConfig quic) {
         if (loop.inEventLoop()) {
             throw new IllegalStateException("bind() blocks and cannot be called on the event loop");
         }
-        return new NettyTransport(loop, address, config, engines);
+        return new NettyTransport(loop, address, config, engines, quic);
     }
 
     /**
@@ -126,7 +131,7 @@ public final class NettyTransport implements Transport {
      * @return 0 or more
      */
     public long refusedConnections() {
-        return doorman.refused();
+        return limit.refused();
     }
 
     @Override
@@ -141,6 +146,9 @@ public final class NettyTransport implements Transport {
         }
         handler = receiver;
         packets.deliverTo(receiver);
+        if (quic != null) {
+            quic.start(receiver);
+        }
         sockets.udp().config().setAutoRead(true);
         sockets.tcp().config().setAutoRead(true);
     }
@@ -153,6 +161,10 @@ public final class NettyTransport implements Transport {
         }
         if (!sockets.udp().isWritable()) {
             loop.execute(() -> listener.failed(new IOException("too many packets are waiting to be sent")));
+            return;
+        }
+        if (quic != null && quic.send(to, packet)) {
+            loop.execute(listener::sent);
             return;
         }
         // Netty copies a heap buffer immediately. The packet is usually sent before this method returns, but the
@@ -169,8 +181,30 @@ public final class NettyTransport implements Transport {
     }
 
     @Override
+    public int maxPacketBytes(InetSocketAddress to) {
+        return quic == null ? Integer.MAX_VALUE : quic.maxPacketBytes(to);
+    }
+
+    @Override
+    public boolean hasQuic() {
+        return quic != null;
+    }
+
+    @Override
+    public void connectOverQuic(InetSocketAddress to, long timeoutNanos, ConnectionHandler opener) {
+        if (quic == null) {
+            throw new UnsupportedOperationException("QUIC is off");
+        }
+        if (closed) {
+            loop.execute(() -> opener.closed(new ClosedChannelException()));
+        } else {
+            quic.connect(to, timeoutNanos, opener);
+        }
+    }
+
+    @Override
     public boolean hasCertificate() {
-        return surroundings.tls() != null;
+        return streams.tls() != null;
     }
 
     @Override
@@ -194,7 +228,7 @@ public final class NettyTransport implements Transport {
         long millis = Math.max(1, TimeUnit.NANOSECONDS.toMillis(timeoutNanos));
         SocketChannel channel = new NioSocketChannel();
         channel.config().setConnectTimeoutMillis((int) Math.min(millis, Integer.MAX_VALUE));
-        NettyConnection connection = new NettyConnection(channel, to, surroundings, opener);
+        NettyConnection connection = new NettyConnection(channel, to, streams, opener);
         if (register(channel, connection)) {
             channel.connect(to).addListener(outcome -> connection.connected(outcome, secure ? millis : 0));
         } else {
@@ -213,7 +247,7 @@ public final class NettyTransport implements Transport {
         packets.deliverTo(null);
         PromiseCombiner all = new PromiseCombiner(loop.nettyLoop());
         all.add((Future<?>) sockets.tcp().close());
-        all.add((Future<?>) sockets.udp().close());
+        all.add((Future<?>) (quic == null ? sockets.udp().close() : quic.close()));
         List.copyOf(connections.entrySet()).forEach(open -> {
             all.add((Future<?>) open.getKey().closeFuture());
             open.getValue().cut(new ClosedChannelException());
@@ -232,7 +266,7 @@ public final class NettyTransport implements Transport {
     }
 
     private void accept(SocketChannel channel) {
-        NettyConnection connection = new NettyConnection(channel, channel.remoteAddress(), surroundings, null);
+        NettyConnection connection = new NettyConnection(channel, channel.remoteAddress(), streams, null);
         if (!register(channel, connection)) {
             return;
         }

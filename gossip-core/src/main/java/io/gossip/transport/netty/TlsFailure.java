@@ -5,6 +5,7 @@ import io.netty.handler.ssl.NotSslRecordException;
 import io.netty.handler.ssl.SslHandshakeTimeoutException;
 import java.io.IOException;
 import java.security.cert.CertPathBuilderException;
+import java.security.cert.CertificateException;
 import java.security.cert.CertificateExpiredException;
 import java.security.cert.CertificateNotYetValidException;
 import java.util.Locale;
@@ -50,17 +51,39 @@ final class TlsFailure {
     private static SSLException explain(String message, Throwable cause) {
         int alert = message.indexOf(ALERT);
         if (alert >= 0) {
-            String name = message.substring(alert + ALERT.length()).toLowerCase(Locale.ROOT);
-            return new SSLException(
-                    name.contains("certificate") || name.contains("unknown_ca")
-                            ? "the other node rejects this node's certificate (" + name
-                                    + "): it has expired, is not for TLS clients, or the other"
-                                    + " node does not trust its authority"
-                            : "the other node ended the TLS handshake (" + name + ")");
+            return explainAlert(message.substring(alert + ALERT.length()).toLowerCase(Locale.ROOT));
         }
-        if (message.contains("Empty client certificate chain")) {
+        if (message.contains("Empty client certificate chain")
+                || message.contains("PEER_DID_NOT_RETURN_A_CERTIFICATE")) {
             return new SSLException("the other node has no certificate from an authority that this node trusts");
         }
         return new SSLException("TLS failed: " + message, cause);
+    }
+
+    /** Translates the reason for which this node has rejected a certificate. */
+    static IOException explainRejection(CertificateException rejection) {
+        return explain(new SSLException(rejection.getMessage(), rejection));
+    }
+
+    /** Translates the number of an alert (RFC 8446, section 6) with which the other node has ended a handshake. */
+    static SSLException explainAlert(int number) {
+        return explainAlert(
+                switch (number) {
+                    // QUIC's library reports a certificate of an unknown authority as 80, an internal error.
+                    case 42, 43, 44, 46, 80 -> "bad_certificate";
+                    case 45 -> "certificate_expired";
+                    case 48 -> "unknown_ca";
+                    case 116 -> "certificate_required";
+                    default -> "alert " + number;
+                });
+    }
+
+    private static SSLException explainAlert(String name) {
+        return new SSLException(
+                name.contains("certificate") || name.contains("unknown_ca")
+                        ? "the other node rejects this node's certificate (" + name
+                                + "): it has expired, is not for TLS clients, or the other"
+                                + " node does not trust its authority"
+                        : "the other node ended the TLS handshake (" + name + ")");
     }
 }

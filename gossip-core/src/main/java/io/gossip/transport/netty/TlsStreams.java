@@ -51,6 +51,11 @@ final class TlsStreams {
         return handler;
     }
 
+    /** The thread that checks certificates. */
+    Executor executor() {
+        return executor;
+    }
+
     private SslHandler newHandler(boolean client, long timeoutMillis) {
         SSLEngine engine = engines.get();
         engine.setUseClientMode(client);

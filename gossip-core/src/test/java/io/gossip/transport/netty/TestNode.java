@@ -12,12 +12,15 @@ import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.security.NoSuchAlgorithmException;
 import java.util.SplittableRandom;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLEngine;
 import org.jspecify.annotations.Nullable;
 
 /** A transport on loopback, and everything that it told. */
@@ -39,6 +42,9 @@ final class TestNode implements Transport.Handler {
     final BlockingQueue<Packet> packets = new LinkedBlockingQueue<>();
     final BlockingQueue<InetSocketAddress> refused = new LinkedBlockingQueue<>();
     final BlockingQueue<String> sends = new LinkedBlockingQueue<>();
+    final BlockingQueue<String> insecure = new LinkedBlockingQueue<>();
+    volatile boolean peersReadQuic = true;
+    volatile int connections;
 
     /** Set before streams come in. */
     volatile Function<Connection, ConnectionHandler> acceptor = connection -> new Stream();
@@ -50,6 +56,20 @@ final class TestNode implements Transport.Handler {
     TestNode(NettyEventLoop loop, NettyTransportConfig config) {
         this.loop = loop;
         this.transport = NettyTransport.bind(loop, new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), config);
+    }
+
+    TestNode(NettyEventLoop loop, NettyTransportConfig config, int port, QuicConfig quic) {
+        this.loop = loop;
+        InetSocketAddress address = new InetSocketAddress(InetAddress.getLoopbackAddress(), port);
+        this.transport = NettyTransport.bind(loop, address, config, TestNode::engineWithoutCertificate, quic);
+    }
+
+    private static SSLEngine engineWithoutCertificate() {
+        try {
+            return SSLContext.getDefault().createSSLEngine();
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException(e);
+        }
     }
 
     TestNode start() {
@@ -84,6 +104,11 @@ final class TestNode implements Transport.Handler {
         return stream;
     }
 
+    Stream connectOverQuic(InetSocketAddress to, Stream stream) {
+        loop.execute(() -> transport.connectOverQuic(to, TimeUnit.SECONDS.toNanos(TIMEOUT_SECONDS), stream));
+        return stream;
+    }
+
     CountDownLatch close() {
         CountDownLatch closed = new CountDownLatch(1);
         loop.execute(() -> transport.close(closed::countDown));
@@ -111,6 +136,21 @@ final class TestNode implements Transport.Handler {
     @Override
     public void connectionRefused(InetSocketAddress source) {
         refused.add(source);
+    }
+
+    @Override
+    public void connectionInsecure(InetSocketAddress source, String why) {
+        insecure.add(why);
+    }
+
+    @Override
+    public boolean readsQuic(InetSocketAddress address) {
+        return peersReadQuic;
+    }
+
+    @Override
+    public void quicConnectionsCounted(int open) {
+        connections = open;
     }
 
     static byte[] text(String text) {

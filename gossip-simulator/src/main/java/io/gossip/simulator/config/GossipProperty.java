@@ -54,7 +54,8 @@ record GossipProperty(String name, Kind kind, boolean isUsed) {
             ignored("gossip.encryption.verify-incoming", Kind.VALUE),
             ignored("gossip.encryption.verify-outgoing", Kind.VALUE),
             ignored("gossip.ssl.bundle", Kind.VALUE),
-            ignored("gossip.ssl.names", Kind.VALUE));
+            ignored("gossip.ssl.names", Kind.VALUE),
+            ignored("gossip.ssl.quic", Kind.VALUE));
 
     /** The names of the properties that have an effect, for a message. */
     static String used() {

@@ -1,6 +1,5 @@
 package io.gossip.spring.boot;
 
-import io.gossip.GossipBuilder;
 import io.gossip.discovery.Catalog;
 import org.springframework.boot.context.properties.bind.Binder;
 
@@ -27,10 +26,7 @@ public final class EarlyLookup {
         if (settings.seeds().isEmpty() && !settings.joinLocalNodes()) {
             return Catalog.EMPTY;
         }
-        GossipBuilder client = GossipAutoConfiguration.client(properties, settings);
-        if (properties.ssl().bundle() != null) {
-            client.credentials(NodeCertificate.of(properties.ssl().bundle(), binder));
-        }
-        return client.lookup(service);
+        return GossipAutoConfiguration.client(properties, settings, bundle -> NodeCertificate.of(bundle, binder))
+                .lookup(service);
     }
 }

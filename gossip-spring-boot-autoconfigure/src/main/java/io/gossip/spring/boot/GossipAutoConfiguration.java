@@ -17,6 +17,7 @@ import io.micrometer.observation.ObservationRegistry;
 import java.net.InetAddress;
 import java.nio.file.Path;
 import java.util.concurrent.Executor;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.annotation.Qualifier;
@@ -93,7 +94,8 @@ public final class GossipAutoConfiguration {
             ObjectProvider<MemberlistMetrics> metrics,
             ObjectProvider<GossipBuilderCustomizer> customizers) {
         MemberlistMetrics reports = metrics.getIfAvailable(() -> MemberlistMetrics.NONE);
-        GossipBuilder builder = client(properties, settings)
+        GossipBuilder builder = client(
+                        properties, settings, bundle -> NodeCertificate.of(bundle, bundles.getIfAvailable()))
                 .portFallback(settings.portFallback())
                 .connected(!NodeConnection.waitsForTheLifecycle())
                 .tags(TagBudget.check(settings.tags()))
@@ -102,10 +104,6 @@ public final class GossipAutoConfiguration {
                 // Events queue up in the publisher, so the node cannot see that listeners are slow: the publisher
                 // reports merged events.
                 .onEvent(event -> events.accept(event, reports::eventFolded));
-        if (properties.ssl().bundle() != null) {
-            builder.credentials(NodeCertificate.of(properties.ssl().bundle(), bundles.getIfAvailable()))
-                    .certifiedNames(properties.ssl().names());
-        }
         if (properties.nodeName() != null) {
             builder.name(properties.nodeName());
         }
@@ -124,8 +122,9 @@ public final class GossipAutoConfiguration {
         }
     }
 
-    /** The settings needed to reach the cluster: address, seeds, timeouts, label and keys. */
-    static GossipBuilder client(GossipProperties properties, NodeSettings settings) {
+    /** The settings needed to reach the cluster: address, seeds, timeouts, label, keys and certificate. */
+    static GossipBuilder client(
+            GossipProperties properties, NodeSettings settings, Function<String, NodeCertificate> certificates) {
         GossipBuilder builder = Gossip.builder()
                 .bind(settings.bindHost(), settings.bindPort())
                 .seeds(settings.seeds())
@@ -137,6 +136,12 @@ public final class GossipAutoConfiguration {
         }
         if (properties.compressors() != null) {
             builder.compressors(properties.compressors().toArray(String[]::new));
+        }
+        GossipProperties.Ssl ssl = properties.ssl();
+        if (ssl.bundle() != null) {
+            builder.credentials(certificates.apply(ssl.bundle()))
+                    .certifiedNames(ssl.names())
+                    .quic(ssl.quic());
         }
         encrypt(builder, properties.encryption());
         return builder;

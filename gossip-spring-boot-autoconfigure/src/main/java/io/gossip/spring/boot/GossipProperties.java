@@ -179,7 +179,7 @@ public record GossipProperties(
                 compression,
                 null,
                 encryption,
-                new Ssl(null, CertifiedNames.IGNORED),
+                new Ssl(null, CertifiedNames.IGNORED, false),
                 tags,
                 leaveTimeout,
                 true,
@@ -274,16 +274,20 @@ public record GossipProperties(
      *     certificate of that authority.
      * @param names What the names in certificates mean. With verified, a node can only use a name, and offer services, that
      *     its certificate covers. First use proven on all nodes of a running cluster.
+     * @param quic Whether to use QUIC with members that do so, too, so that the cluster only needs its UDP port. Requires
+     *     io.netty:netty-codec-native-quic.
      */
     public record Ssl(
             @Nullable String bundle,
-            @DefaultValue("ignored") CertifiedNames names) {
+            @DefaultValue("ignored") CertifiedNames names,
+            @DefaultValue("false") boolean quic) {
 
         /**
          * Removes surrounding blanks and quotes.
          *
          * @param bundle see above
          * @param names see above
+         * @param quic see above
          */
         public Ssl {
             bundle = bundle == null ? null : text(bundle);

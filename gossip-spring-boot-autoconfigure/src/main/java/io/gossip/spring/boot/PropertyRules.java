@@ -48,6 +48,9 @@ final class PropertyRules {
             throw new ConfigurationException(
                     "gossip.ssl.names", properties.ssl().names(), "'ignored', unless gossip.ssl.bundle is set");
         }
+        if (properties.ssl().bundle() == null && properties.ssl().quic()) {
+            throw new ConfigurationException("gossip.ssl.quic", true, "false, unless gossip.ssl.bundle is set");
+        }
         checkEncryption(properties.encryption(), properties.isEncrypted());
         notNegative("gossip.leave-timeout", properties.leaveTimeout());
         between("gossip.expected-members", properties.expectedMembers(), 1, Integer.MAX_VALUE);

@@ -83,6 +83,26 @@ class NodeCertificateTest {
     }
 
     @Test
+    void quicIsTurnedOnByAPropertyAndNeedsABundle() throws Exception {
+        write(AUTHORITY);
+        bundle("file:" + directory + "/")
+                .withPropertyValues("gossip.seeds=", "gossip.ssl.quic=true")
+                .run(context -> assertThat(context.getBean(GossipNode.class)
+                                .serf()
+                                .self()
+                                .versions()
+                                .readsQuic())
+                        .isTrue());
+        new ApplicationContextRunner()
+                .withConfiguration(AutoConfigurations.of(GossipAutoConfiguration.class))
+                .withPropertyValues("gossip.seeds=", "gossip.ssl.quic=true")
+                .run(context -> assertThat(context)
+                        .getFailure()
+                        .rootCause()
+                        .hasMessage("gossip.ssl.quic is true, but must be false, unless gossip.ssl.bundle is set"));
+    }
+
+    @Test
     void unusableBundleFailsTheStart() throws Exception {
         runner.run(context -> assertThat(context)
                 .getFailure()

@@ -14,10 +14,13 @@ import jakarta.servlet.Filter;
 import jakarta.servlet.http.HttpServletRequest;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.boot.WebApplicationType;
@@ -64,6 +67,42 @@ class ClusterPageIT {
                     .as("names of other nodes stay text")
                     .contains("&lt;img src=x onerror=")
                     .doesNotContain("<img");
+        }
+    }
+
+    @Test
+    @Tag("slow")
+    void pageShowsThatTheCertificateHasExpired(@TempDir Path directory) throws Exception {
+        Optional<Chromium> browser = Chromium.find();
+        assumeTrue(browser.isPresent(), "no Chromium on the path, so the page cannot be tested");
+        String store = directory.resolve("node.p12").toString();
+        List<String> keytool = new ArrayList<>(List.of(
+                "-genkeypair -keyalg EC -dname CN=web1 -startdate -3d -validity 1 -storepass changeit".split(" ")));
+        keytool.addAll(
+                0,
+                List.of(
+                        Path.of(System.getProperty("java.home"), "bin", "keytool")
+                                .toString(),
+                        "-keystore",
+                        store));
+        assertThat(new ProcessBuilder(keytool).start().waitFor()).isZero();
+        try (ConfigurableApplicationContext application = new SpringApplicationBuilder(InventoryApplication.class)
+                .web(WebApplicationType.SERVLET)
+                .profiles("inventory")
+                .run(
+                        "--server.address=127.0.0.1",
+                        "--management.endpoints.web.exposure.include=gossippage",
+                        "--gossip.bind-port=0",
+                        "--gossip.seeds=",
+                        "--gossip.ssl.bundle=cluster",
+                        "--spring.ssl.bundle.jks.cluster.keystore.location=file:" + store,
+                        "--spring.ssl.bundle.jks.cluster.keystore.password=changeit",
+                        "--spring.ssl.bundle.jks.cluster.truststore.location=file:" + store,
+                        "--spring.ssl.bundle.jks.cluster.truststore.password=changeit")) {
+            String port = application.getEnvironment().getProperty("local.server.port");
+            assertThat(browser.orElseThrow()
+                            .domAfter(1_000, "http://127.0.0.1:" + port + "/actuator/gossippage", directory))
+                    .contains("<title>The certificate of this node expired at 2", "CN=web1, valid until 2");
         }
     }
 

@@ -53,10 +53,10 @@ public final class GossipEndpointAutoConfiguration {
     /** Needs no exposed endpoint {@code gossip}. Its path can be changed by a property. */
     @Bean
     @ConditionalOnAvailableEndpoint
-    GossipPageEndpoint gossipPageEndpoint(Serf serf, GossipProperties properties, Environment environment) {
+    GossipPageEndpoint gossipPageEndpoint(GossipNode node, GossipProperties properties, Environment environment) {
         String path = environment.getProperty("management.endpoints.web.path-mapping.gossippage", "gossippage");
         return new GossipPageEndpoint(
-                new PageState(serf, properties.expectedMembers()), path.substring(path.lastIndexOf('/') + 1));
+                new PageState(node, properties.expectedMembers()), path.substring(path.lastIndexOf('/') + 1));
     }
 
     /** Not for applications that only allow changes by all endpoints: they have known this one as read-only. */

@@ -1,11 +1,13 @@
 package io.gossip.spring.boot.actuate;
 
+import io.gossip.GossipNode;
 import io.gossip.coordinate.Coordinate;
 import io.gossip.serf.Member;
 import io.gossip.serf.MemberStatus;
 import io.gossip.serf.MemberView;
 import io.gossip.serf.Serf;
 import io.gossip.spring.boot.actuate.GossipEndpoint.ClusterDescriptor;
+import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -29,6 +31,7 @@ final class PageState {
     /** A member that joined after a change learned of it much later, which says nothing about the network. */
     private static final Duration LONGEST_NEWS = Duration.ofMinutes(1);
 
+    private final GossipNode node;
     private final Serf serf;
     private final @Nullable Integer expectedMembers;
     private final GossipEndpoint cluster;
@@ -40,8 +43,9 @@ final class PageState {
      *
      * @param expectedMembers how many members the cluster should have; null if that is unknown
      */
-    PageState(Serf serf, @Nullable Integer expectedMembers) {
-        this.serf = serf;
+    PageState(GossipNode node, @Nullable Integer expectedMembers) {
+        this.node = node;
+        this.serf = node.serf();
         this.expectedMembers = expectedMembers;
         this.cluster = new GossipEndpoint(serf);
     }
@@ -51,7 +55,13 @@ final class PageState {
         askMembers();
         Answers last = answers;
         return new StateDescriptor(
-                Instant.now(), cluster.cluster(), last.views, roundTrips(), last.news, expectedMembers);
+                Instant.now(),
+                cluster.cluster(),
+                last.views,
+                roundTrips(),
+                last.news,
+                expectedMembers,
+                node.certificate().map(CertificateDescriptor::of).orElse(null));
     }
 
     private synchronized void askMembers() {
@@ -110,6 +120,7 @@ final class PageState {
      * @param roundTrips between all members; null in large clusters
      * @param news how fast the last change spread; null if it is unknown, or not all members have learned of it
      * @param expectedMembers how many members the cluster should have; null if that is unknown
+     * @param certificate the certificate of this node; null if it has none
      */
     record StateDescriptor(
             Instant time,
@@ -117,8 +128,20 @@ final class PageState {
             List<MemberView> views,
             @Nullable RoundTripsDescriptor roundTrips,
             @Nullable NewsDescriptor news,
-            @Nullable Integer expectedMembers)
+            @Nullable Integer expectedMembers,
+            @Nullable CertificateDescriptor certificate)
             implements OperationResponseBody {}
+
+    /** Whose certificate it is, and when it is valid. */
+    record CertificateDescriptor(String subject, Instant from, Instant until) {
+
+        static CertificateDescriptor of(X509Certificate certificate) {
+            return new CertificateDescriptor(
+                    certificate.getSubjectX500Principal().getName(),
+                    certificate.getNotBefore().toInstant(),
+                    certificate.getNotAfter().toInstant());
+        }
+    }
 
     /**
      * Estimated round-trip times.

@@ -16,17 +16,18 @@ import org.springframework.core.env.Environment;
 final class ConfigurationFailureAnalyzer extends AbstractFailureAnalyzer<ConfigurationException> {
 
     /** Settings of {@code GossipBuilder} and the properties they are set by. */
-    private static final Map<String, String> PROPERTIES = Map.of(
-            "name", "gossip.node-name",
-            "bind", "gossip.bind-address",
-            "advertise", "gossip.advertise-address",
-            "seeds", "gossip.seeds",
-            "snapshotFile", "gossip.snapshot-file",
-            "label", "gossip.label",
-            "compressors", "gossip.compressors",
-            "keyringFile", "gossip.encryption.keyring-file",
-            "credentials", "gossip.ssl.bundle",
-            "certifiedNames", "gossip.ssl.names");
+    private static final Map<String, String> PROPERTIES = Map.ofEntries(
+            Map.entry("name", "gossip.node-name"),
+            Map.entry("bind", "gossip.bind-address"),
+            Map.entry("advertise", "gossip.advertise-address"),
+            Map.entry("seeds", "gossip.seeds"),
+            Map.entry("snapshotFile", "gossip.snapshot-file"),
+            Map.entry("label", "gossip.label"),
+            Map.entry("compressors", "gossip.compressors"),
+            Map.entry("keyringFile", "gossip.encryption.keyring-file"),
+            Map.entry("credentials", "gossip.ssl.bundle"),
+            Map.entry("certifiedNames", "gossip.ssl.names"),
+            Map.entry("quic", "gossip.ssl.quic"));
 
     private final @Nullable Environment environment;
 

@@ -8,7 +8,7 @@ export const hasFailed = member => member.state === "failed";
 export const REASONS = { silent: "no answer", refused: "its host refuses connections", withdrew: "it withdrew by itself" };
 
 /* Returns {level, title, cause, advice} for each problem, the most important one first. */
-export function findings({ now, self, members, present, history, views, expectedMembers }) {
+export function findings({ now, self, members, present, history, views, expectedMembers, certificate }) {
   const found = [];
   const add = (level, title, cause, advice) => found.push({ level, title, cause, advice });
 
@@ -16,7 +16,17 @@ export function findings({ now, self, members, present, history, views, expected
     add("warn", "This node " + (self.state === "leaving" ? "is leaving the cluster" : "has left the cluster"),
       "The application is stopping, or an operator made its node leave.", "Restart the application to bring it back.");
   }
-  if (self.isolated) {
+  if (certificate) {
+    const until = Date.parse(certificate.until), life = until - Date.parse(certificate.from), expired = now > until;
+    if (until - now < life / 10) {
+      add(expired ? "bad" : "warn", "The certificate of this node " + (expired ? "expired" : "expires") + " at " + certificate.until,
+        "It was not renewed, or the SSL bundle is not reloaded.", "Renew it, and set reload-on-update for the bundle or restart the application.");
+    }
+  }
+  if (/certificate|TLS/.test(self.isolated ?? "")) {
+    add("bad", "This node is alone: " + self.isolated, "This node and its seeds do not accept each other's certificates.",
+      "Compare gossip.ssl.bundle: all nodes need a valid certificate from an authority that the others trust.");
+  } else if (self.isolated) {
     const rejected = /\b(key|label|encrypt)/.test(self.isolated + self.warnings?.[0]?.text);
     add("bad", "This node is alone: " + self.isolated, ...rejected
       ? ["This node has a different key or label than its seeds.", "Compare gossip.encryption and gossip.label."]

@@ -38,7 +38,7 @@ async function ask() {
 }
 
 /* Any field may be missing. Adds the instances, zone and host of each member, and how it sees the cluster. */
-function complete({ time, cluster = {}, views = [], roundTrips, news, expectedMembers }) {
+function complete({ time, cluster = {}, views = [], roundTrips, news, expectedMembers, certificate }) {
   const { self = {}, members = [], services = {}, history = [] } = cluster;
   const viewOf = new Map(views.map(view => [view.member, view])), instancesOf = new Map(members.map(member => [member.name, []]));
   for (const [service, list] of Object.entries(services)) {
@@ -54,7 +54,7 @@ function complete({ time, cluster = {}, views = [], roundTrips, news, expectedMe
   const present = members.filter(isPresent);
   const others = present.filter(member => member.name !== self.name && member.view).map(member => member.view);
   const agreeing = others.filter(view => view.agrees).length + 1, now = time ? Date.parse(time) : Date.now();
-  return { now, self, members, present, history, views: others, agreeing, roundTrips, news, expectedMembers };
+  return { now, self, members, present, history, views: others, agreeing, roundTrips, news, expectedMembers, certificate };
 }
 
 function show() {
@@ -217,7 +217,7 @@ function showHistory({ now, history }, matches) {
   fill("history", ...changes, changes.length === 0 && el("li", "note", "No changes"));
 }
 
-function showNode({ self }) {
+function showNode({ self, certificate }) {
   const waiting = Object.entries(self.queues ?? {}).filter(([, length]) => length > 0).map(([name, length]) => length + " " + (name === "members" ? "about members" : name));
   fill("node", ...facts(
     ["Health score", self.healthScore === 0 ? "0, healthy" : self.healthScore && self.healthScore + ", unhealthy"],
@@ -225,6 +225,7 @@ function showNode({ self }) {
     ["Messages waiting", self.queues && (waiting.join(", ") || "none")],
     ["Rejected inputs", self.rejectedInputs !== undefined && String(self.rejectedInputs)],
     ["Size of tags", self.tagBytes !== undefined && self.tagBytes + " of " + self.maxTagBytes + " bytes"],
+    ["Certificate", certificate && certificate.subject + ", valid until " + certificate.until],
     ["Keys", (self.keys ?? []).map(key => el("span", "chip", key))]));
 }
 
