@@ -11,20 +11,22 @@ import java.util.zip.CRC32;
  */
 final class ChecksumLayer {
 
+    static final int TYPE = 12;
+
     static final int HEADER_BYTES = 5;
 
     private final CRC32 crc = new CRC32();
 
     /** Writes the header for content that the caller appends. */
     void writeHeader(ByteBuffer content, WireOutput out) {
-        out.put(WireFormat.HAS_CRC);
+        out.put(TYPE);
         out.putInt(checksum(content));
     }
 
     /** Returns the content; a packet without a checksum is returned unchanged. */
     ByteBuffer open(ByteBuffer packet) throws WireException {
         int start = packet.position();
-        if (packet.remaining() < HEADER_BYTES || packet.get(start) != WireFormat.HAS_CRC) {
+        if (packet.remaining() < HEADER_BYTES || packet.get(start) != TYPE) {
             return packet;
         }
         ByteBuffer content = packet.slice(start + HEADER_BYTES, packet.remaining() - HEADER_BYTES);

@@ -11,6 +11,8 @@ import java.util.List;
  */
 public final class Compound {
 
+    static final int TYPE = 7;
+
     /** Maximum number of parts: the count has one byte. */
     public static final int MAX_PARTS = 255;
 
@@ -50,7 +52,7 @@ public final class Compound {
                         "a part of " + part.length() + " bytes; at most " + MAX_PART_BYTES + " are allowed");
             }
         }
-        out.put(WireFormat.COMPOUND);
+        out.put(TYPE);
         out.put(parts.size());
         for (Bytes part : parts) {
             out.putShort(part.length());

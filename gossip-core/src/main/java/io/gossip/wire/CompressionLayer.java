@@ -19,6 +19,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class CompressionLayer {
 
+    static final int TYPE = 9;
+
     private static final FieldNames FIELDS = FieldNames.inDeclarationOrder("Algo", "Buf", "Name");
     private static final int ALGORITHM = 0;
     private static final int CONTENT = 1;
@@ -52,7 +54,7 @@ final class CompressionLayer {
     /** Appends the compressed form even if it is longer than the content, as required for streams. */
     void compress(ByteBuffer content, WireOutput out) {
         encode(content, Integer.MAX_VALUE);
-        write(out);
+        write(compressed.view(), null, out);
     }
 
     /** Appends the form that the compressor writes. The content must be backed by an array. */
@@ -63,15 +65,7 @@ final class CompressionLayer {
         } catch (IOException e) {
             throw new UncheckedIOException("cannot compress with " + compressor.name(), e);
         }
-        MsgpackWriter msgpack = new MsgpackWriter(out);
-        out.put(WireFormat.COMPRESS);
-        msgpack.writeMapHeader(3);
-        msgpack.writeKey(FIELDS, ALGORITHM);
-        msgpack.writeUnsigned(ALGORITHM_NAMED);
-        msgpack.writeKey(FIELDS, CONTENT);
-        msgpack.writeBytes(ByteBuffer.wrap(bytes.toByteArray()));
-        msgpack.writeKey(FIELDS, NAME);
-        msgpack.writeString(compressor.name());
+        write(ByteBuffer.wrap(bytes.toByteArray()), compressor, out);
     }
 
     /** Appends the compressed form if it is smaller than the content, as required for packets; returns whether it is. */
@@ -81,7 +75,7 @@ final class CompressionLayer {
             return false;
         }
         int start = out.length();
-        write(out);
+        write(compressed.view(), null, out);
         if (out.length() - start < length) {
             return true;
         }
@@ -150,13 +144,18 @@ final class CompressionLayer {
         return encoder.encode(content, maxLength);
     }
 
-    private void write(WireOutput out) {
+    /** Wraps content that is already compressed: by the compressor, or with LZW if there is none. */
+    private static void write(ByteBuffer content, @Nullable Compressor compressor, WireOutput out) {
         MsgpackWriter msgpack = new MsgpackWriter(out);
-        out.put(WireFormat.COMPRESS);
-        msgpack.writeMapHeader(2);
+        out.put(TYPE);
+        msgpack.writeMapHeader(compressor == null ? 2 : 3);
         msgpack.writeKey(FIELDS, ALGORITHM);
-        msgpack.writeUnsigned(ALGORITHM_LZW);
+        msgpack.writeUnsigned(compressor == null ? ALGORITHM_LZW : ALGORITHM_NAMED);
         msgpack.writeKey(FIELDS, CONTENT);
-        msgpack.writeBytes(compressed.view());
+        msgpack.writeBytes(content);
+        if (compressor != null) {
+            msgpack.writeKey(FIELDS, NAME);
+            msgpack.writeString(compressor.name());
+        }
     }
 }

@@ -11,6 +11,8 @@ import java.nio.ByteBuffer;
  */
 final class LabelLayer {
 
+    static final int TYPE = 244;
+
     /** Returned by {@link #accept(ByteBuffer)} if the header is incomplete. */
     static final int INCOMPLETE = -1;
 
@@ -31,7 +33,7 @@ final class LabelLayer {
 
     void write(WireOutput out) {
         if (label.length > 0) {
-            out.put(WireFormat.HAS_LABEL);
+            out.put(TYPE);
             out.put(label.length);
             out.put(label, 0, label.length);
         }
@@ -46,7 +48,7 @@ final class LabelLayer {
         if (!in.hasRemaining()) {
             return INCOMPLETE;
         }
-        if ((in.get(start) & 0xFF) != WireFormat.HAS_LABEL) {
+        if ((in.get(start) & 0xFF) != TYPE) {
             if (label.length > 0 && !takenOffElsewhere) {
                 throw new WireException(Reason.LABEL, "no label");
             }

@@ -203,12 +203,12 @@ public final class PacketFraming {
                 throw new WireException(Reason.TOO_LARGE, "more messages in a packet than allowed");
             }
             int type = part.hasRemaining() ? part.get(part.position()) & 0xFF : -1;
-            if (type == WireFormat.COMPOUND || type == WireFormat.COMPRESS) {
+            if (type == Compound.TYPE || type == CompressionLayer.TYPE) {
                 if (depth == limits.packetNesting()) {
                     throw new WireException(Reason.NESTING, "wrappers nested more than " + depth + " deep");
                 }
                 part.get();
-                if (type == WireFormat.COMPOUND) {
+                if (type == Compound.TYPE) {
                     Compound.read(part, inner -> dispatch(inner, depth + 1, sink));
                 } else {
                     dispatch(decompress(part), depth + 1, sink);

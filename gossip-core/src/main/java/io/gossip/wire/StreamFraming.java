@@ -14,6 +14,9 @@ import java.util.random.RandomGenerator;
  */
 public final class StreamFraming {
 
+    /** The first byte of an encrypted frame. */
+    static final int FRAME_TYPE = 10;
+
     /** Type byte and length of an encryption frame, which are authenticated together with its content. */
     static final int FRAME_HEADER_BYTES = 5;
 
@@ -134,7 +137,7 @@ public final class StreamFraming {
         }
         if (encrypt) {
             int start = out.length();
-            out.put(WireFormat.ENCRYPT);
+            out.put(FRAME_TYPE);
             out.putInt(cipher.sealedLength(plain.length()));
             byte[] header = new byte[FRAME_HEADER_BYTES];
             out.view().get(start, header);

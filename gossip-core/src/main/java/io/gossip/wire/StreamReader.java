@@ -147,7 +147,7 @@ public final class StreamReader {
             return null;
         }
         ByteBuffer body = rest();
-        pushPull = body.hasRemaining() && body.get(0) == WireFormat.PUSH_PULL;
+        pushPull = body.hasRemaining() && body.get(0) == Message.PushPull.TYPE;
         Message message = decoder.decode(body);
         if (message == null) {
             if (complete) {
@@ -179,7 +179,7 @@ public final class StreamReader {
         if (!frame.hasRemaining()) {
             return false;
         }
-        if (frame.get(0) != WireFormat.ENCRYPT) {
+        if (frame.get(0) != StreamFraming.FRAME_TYPE) {
             if (config.verifyIncoming() && cipher.isEnabled()) {
                 throw new WireException(
                         Reason.ENCRYPTION, "encryption is configured but remote state is not encrypted");
@@ -215,7 +215,7 @@ public final class StreamReader {
 
     private boolean readCompression() throws WireException {
         ByteBuffer wrapper = rest();
-        if (wrapper.get() != WireFormat.COMPRESS) {
+        if (wrapper.get() != CompressionLayer.TYPE) {
             phase = Phase.MESSAGE;
             return true;
         }
@@ -234,7 +234,7 @@ public final class StreamReader {
         if (content.length() == 0) {
             throw new WireException(Reason.COMPRESSION, "decompressed message is empty");
         }
-        if (content.view().get(0) == WireFormat.COMPRESS) {
+        if (content.view().get(0) == CompressionLayer.TYPE) {
             throw new WireException(Reason.NESTING, "a compressed message inside a compressed message");
         }
         continueWith(content);
@@ -254,14 +254,8 @@ public final class StreamReader {
 
     private boolean isExpected(Message message) {
         return switch (role) {
-            case ACCEPTING ->
-                message instanceof Message.Ping
-                        || message instanceof Message.PushPull
-                        || message instanceof Message.User;
-            case CONNECTING ->
-                message instanceof Message.Ack
-                        || message instanceof Message.PushPull
-                        || message instanceof Message.ErrorResponse;
+            case ACCEPTING -> MsgpackCodec.isRequest(message);
+            case CONNECTING -> MsgpackCodec.isResponse(message);
         };
     }
 }

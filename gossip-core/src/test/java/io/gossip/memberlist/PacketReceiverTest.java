@@ -23,11 +23,20 @@ import java.nio.ByteBuffer;
 import java.util.HexFormat;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 class PacketReceiverTest {
 
     private final Rig rig = new Rig();
     private final Peer b = rig.peer("b");
+
+    @ParameterizedTest
+    @MethodSource("io.gossip.wire.MessageTypes#inPackets")
+    void everyTypeOfPacketMessageHasAHandler(Message message) {
+        b.tells(message);
+        assertThat(rig.metrics.rejected).isEmpty();
+    }
 
     @Test
     void aPingIsAnswered() {

@@ -25,6 +25,7 @@ import java.util.HexFormat;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class StreamServerTest {
@@ -66,6 +67,13 @@ class StreamServerTest {
         rig = new Rig(settings -> settings.framing(
                 new FramingConfig(label, false, true, keyring, true, true, 1, false, WireLimits.DEFAULTS)));
         b = rig.stranger("b");
+    }
+
+    @ParameterizedTest
+    @MethodSource("io.gossip.wire.MessageTypes#requests")
+    void everyTypeOfRequestHasAHandler(Message message) {
+        b.asks(message);
+        assertThat(rig.metrics.rejected).isEmpty();
     }
 
     @Test

@@ -68,7 +68,7 @@ class CompressorTest {
     @Test
     void compressesNothingIfCompressionIsOff() {
         StreamFraming framing = framing(GO.withCompression(false), "deflate");
-        assertThat(framing.sealResponse(STATE, List.of("deflate")).get(0)).isEqualTo((byte) WireFormat.PUSH_PULL);
+        assertThat(framing.sealResponse(STATE, List.of("deflate")).get(0)).isEqualTo((byte) Message.PushPull.TYPE);
     }
 
     /** Nodes cannot make this one run a decompressor that it has not asked for. */
