@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.simulator.check.Coverage;
 import io.gossip.simulator.check.Liveness;
+import io.gossip.simulator.faults.FaultTypes;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -100,46 +101,7 @@ class ChaosSweepTest {
             "packet with 255 messages",
             "255 messages read",
             "full packet",
-            "shut down with a stream open",
-            "fault Bridge",
-            "fault Broadcasts",
-            "fault BurstLoss",
-            "fault Corruption",
-            "fault Crash",
-            "fault Crowd",
-            "fault Delay",
-            "fault DelegateTrouble",
-            "fault Discovery",
-            "fault Drift",
-            "fault Duplication",
-            "fault Exhaustion",
-            "fault Flip",
-            "fault Freeze",
-            "fault FullTable",
-            "fault Intruder",
-            "fault Join",
-            "fault KeyRotation",
-            "fault Kill",
-            "fault Leave",
-            "fault Loss",
-            "fault Meta",
-            "fault MtuBlackHole",
-            "fault NameConflict",
-            "fault Partition",
-            "fault ReceiveBuffer",
-            "fault Refusal",
-            "fault RefusedCalls",
-            "fault Reordering",
-            "fault Reset",
-            "fault Restart",
-            "fault Ring",
-            "fault RollOut",
-            "fault Send",
-            "fault Slow",
-            "fault Stall",
-            "fault Starve",
-            "fault Takeover",
-            "fault Trickle");
+            "shut down with a stream open");
 
     @Test
     void whateverGoesWrongNothingIsViolated() {
@@ -155,6 +117,7 @@ class ChaosSweepTest {
         assertThat(outcomes).filteredOn(outcome -> !outcome.isGood()).isEmpty();
         if (runs >= ENOUGH_FOR_ALL) {
             assertThat(coverage.missing(EXPECTED)).as("what never happened").isEmpty();
+            assertThat(FaultTypes.names()).allMatch(fault -> coverage.of("fault " + fault) > 0);
             assertThat(Drill.values()).allMatch(drill -> coverage.of("drill " + drill) >= OFTEN);
             assertThat(Liveness.values())
                     .filteredOn(property -> property.part().isPresent())

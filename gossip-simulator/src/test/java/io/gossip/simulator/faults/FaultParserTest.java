@@ -6,9 +6,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.gossip.runtime.ConfigurationException;
 import java.io.IOException;
 import java.lang.reflect.RecordComponent;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -161,6 +163,22 @@ class FaultParserTest {
         assertThatThrownBy(() -> FaultParser.timed(text))
                 .isInstanceOf(ConfigurationException.class)
                 .hasMessageContaining(complaint);
+    }
+
+    @Test
+    void everyFaultOfThePackageIsListed() throws IOException, ClassNotFoundException {
+        List<Class<?>> faults = new ArrayList<>();
+        try (DirectoryStream<Path> sources =
+                Files.newDirectoryStream(Path.of("src/main/java/io/gossip/simulator/faults"), "*.java")) {
+            for (Path source : sources) {
+                String name = source.getFileName().toString().replace(".java", "");
+                Class<?> type = Class.forName(Fault.class.getPackageName() + "." + name);
+                if (type.isRecord() && Fault.class.isAssignableFrom(type)) {
+                    faults.add(type);
+                }
+            }
+        }
+        assertThat(faults).as("RecordText.FAULTS").hasSameElementsAs(RecordText.FAULTS);
     }
 
     @Test
