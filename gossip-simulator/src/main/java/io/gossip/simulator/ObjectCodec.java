@@ -1,20 +1,14 @@
 package io.gossip.simulator;
 
-import io.gossip.wire.Address;
-import io.gossip.wire.Bytes;
 import io.gossip.wire.Message;
 import io.gossip.wire.MessageCodec;
 import io.gossip.wire.MsgpackCodec;
-import io.gossip.wire.Versions;
 import io.gossip.wire.WireException;
 import io.gossip.wire.WireException.Reason;
 import io.gossip.wire.WireLimits;
 import io.gossip.wire.WireOutput;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
-import java.util.BitSet;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -77,29 +71,20 @@ final class ObjectCodec implements MessageCodec {
         }
     }
 
+    // Type bytes (protocol reference, section 4).
+    private static final int SUSPECT = 3;
+    private static final int ALIVE = 4;
+    private static final int DEAD = 5;
+    private static final int PUSH_PULL = 6;
+
     private static final int NUMBER_BYTES = 4;
 
     private final Registry registry;
     private final MessageCodec codec;
-    private final BitSet statementTypes = new BitSet();
-    private final int pushPullType;
 
     ObjectCodec(Registry registry, WireLimits limits) {
         this.registry = registry;
         this.codec = new MsgpackCodec(limits);
-        WireOutput out = new WireOutput(128);
-        Address address = Address.of(new InetSocketAddress(InetAddress.getLoopbackAddress(), 1));
-        for (Message sample : List.of(
-                new Message.Alive(1, "a", address, Bytes.EMPTY, new Versions(0, 0, 0, 0, 0, 0)),
-                new Message.Suspect(1, "a", "a"),
-                new Message.Dead(1, "a", "a"))) {
-            out.truncate(0);
-            codec.encodePacket(sample, out);
-            statementTypes.set(out.view().get());
-        }
-        out.truncate(0);
-        codec.encodeStream(new Message.PushPull(false, List.of(), Bytes.EMPTY, 0), out);
-        this.pushPullType = out.view().get();
     }
 
     @Override
@@ -114,7 +99,7 @@ final class ObjectCodec implements MessageCodec {
     @Override
     public Message decodePacket(ByteBuffer in) throws WireException {
         int start = in.position();
-        if (in.remaining() > NUMBER_BYTES && statementTypes.get(in.get(start) & 0xFF)) {
+        if (in.remaining() > NUMBER_BYTES && isStatement(in.get(start))) {
             return registry.statement(in.getInt(start + 1));
         }
         return codec.decodePacket(in);
@@ -123,7 +108,7 @@ final class ObjectCodec implements MessageCodec {
     @Override
     public void encodeStream(Message message, WireOutput out) {
         if (message instanceof Message.PushPull pushPull) {
-            out.put(pushPullType);
+            out.put(PUSH_PULL);
             out.putInt(registry.send(pushPull));
         } else {
             codec.encodeStream(message, out);
@@ -134,7 +119,7 @@ final class ObjectCodec implements MessageCodec {
     public StreamDecoder newStreamDecoder() {
         StreamDecoder decoder = codec.newStreamDecoder();
         return in -> {
-            if (in.remaining() > NUMBER_BYTES && in.get(in.position()) == pushPullType) {
+            if (in.remaining() > NUMBER_BYTES && in.get(in.position()) == PUSH_PULL) {
                 return registry.receive(in.getInt(in.position() + 1));
             }
             return decoder.decode(in);
@@ -145,5 +130,9 @@ final class ObjectCodec implements MessageCodec {
         return message instanceof Message.Alive
                 || message instanceof Message.Suspect
                 || message instanceof Message.Dead;
+    }
+
+    private static boolean isStatement(int type) {
+        return type == ALIVE || type == SUSPECT || type == DEAD;
     }
 }

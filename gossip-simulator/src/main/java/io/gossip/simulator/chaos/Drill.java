@@ -255,9 +255,7 @@ public enum Drill {
         RollOuts.run(calm, RollOut.What.LABEL, 1, Budget::merge);
     }),
     /** All processes change their version, in two rounds of restarts. */
-    UPGRADE(2, RollOuts::fit, calm -> {
-        RollOuts.run(calm, RollOut.What.VERSION, 2, Budget::agreement);
-    });
+    UPGRADE(2, RollOuts::fit, calm -> RollOuts.run(calm, RollOut.What.VERSION, 2, Budget::agreement));
 
     private final int otherNodes;
 

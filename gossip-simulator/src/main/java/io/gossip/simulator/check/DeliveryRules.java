@@ -111,7 +111,7 @@ final class DeliveryRules extends Rules {
 
     private void delivered(UserEvent event, long window) {
         count("user event delivered");
-        // Whether it may replace others is not known of an event that came late.
+        // An event that arrives late does not say whether it may replace others.
         if (!delivered.add(new UserEvent(event.name(), event.payload(), event.time(), false))) {
             violated(Safety.S24, "it delivers another time: " + event);
         }

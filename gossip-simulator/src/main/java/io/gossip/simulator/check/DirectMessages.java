@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /** Recognizes news that a process sends to a single node and for a reason, instead of gossiping it: each reason allows it once. */
 final class DirectMessages {
@@ -95,27 +96,28 @@ final class DirectMessages {
     /** Whether the sender itself accuses this process; nodes that pass on an accusation are not corrected. */
     private boolean accuses(Mail read, Alive answer) {
         return read.messages().stream()
-                .anyMatch(message -> (message instanceof Suspect suspect
-                                && isRefuted(suspect.node(), suspect.incarnation(), answer)
-                                && isFrom(suspect.from(), read))
-                        || (message instanceof Dead dead
-                                && isRefuted(dead.node(), dead.incarnation(), answer)
-                                && isFrom(dead.from(), read)));
+                .map(message -> refutedAccuser(message, answer))
+                .anyMatch(accuser -> accuser != null && isFrom(accuser, read));
     }
 
     /** Whether the sender accuses a node, and then pings. */
     private boolean asks(Mail read, Alive answer) {
         boolean accused = false;
         for (Message message : read.messages()) {
-            if (message instanceof Suspect suspect) {
-                accused |= isRefuted(suspect.node(), suspect.incarnation(), answer);
-            } else if (message instanceof Dead dead) {
-                accused |= isRefuted(dead.node(), dead.incarnation(), answer);
-            } else if (message instanceof Ping ping && accused) {
+            accused |= refutedAccuser(message, answer) != null;
+            if (message instanceof Ping ping && accused) {
                 return isFrom(ping.sourceNode(), read);
             }
         }
         return false;
+    }
+
+    /** The accuser, if the message is an accusation that the answer refutes; otherwise null. */
+    private static @Nullable String refutedAccuser(Message message, Alive answer) {
+        if (message instanceof Suspect suspect && isRefuted(suspect.node(), suspect.incarnation(), answer)) {
+            return suspect.from();
+        }
+        return message instanceof Dead dead && isRefuted(dead.node(), dead.incarnation(), answer) ? dead.from() : null;
     }
 
     private static boolean isRefuted(String accused, long incarnation, Alive answer) {

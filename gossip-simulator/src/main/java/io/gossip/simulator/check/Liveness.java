@@ -52,6 +52,6 @@ public enum Liveness {
 
     /** {@return when it is checked: in drills, in the recovery or the quiet time after the faults, or always} */
     public Optional<String> part() {
-        return part.isEmpty() ? Optional.empty() : Optional.of(part);
+        return Optional.of(part);
     }
 }

@@ -7,7 +7,6 @@ import io.gossip.simulator.SimulationListener;
 import io.gossip.wire.NodeState;
 import java.time.Duration;
 import java.util.HashSet;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 
@@ -81,11 +80,10 @@ public final class NoFalseDeaths implements SimulationListener {
                 || node.state() != NodeState.DEAD
                 || excused.contains(node.name())
                 || simulation.elapsed().compareTo(from) < 0
-                || !observer.host().life().equals(Optional.of(observer))) {
+                || !observer.isRunning()) {
             return;
         }
-        simulation.hosts().stream()
-                .flatMap(host -> host.life().stream())
+        simulation.running().stream()
                 .filter(life -> life.name().equals(node.name())
                         && life.transport().localAddress().equals(node.address().socketAddress()))
                 .forEach(life -> checker.report(

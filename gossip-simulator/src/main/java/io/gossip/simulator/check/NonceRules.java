@@ -32,7 +32,7 @@ final class NonceRules extends Rules {
     @Override
     void streamSent(Packet piece) {
         int start = labelBytes(piece.bytes());
-        // Not the keyring decides: a request was sealed before the stream was open.
+        // The keyring may have changed since: a request is sealed before the stream is open.
         if (piece.bytes()[start] == ENCRYPTED_STREAM) {
             use(piece.bytes(), start + STREAM_HEADER_BYTES);
         }

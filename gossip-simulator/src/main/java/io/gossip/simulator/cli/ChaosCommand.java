@@ -1,6 +1,7 @@
 package io.gossip.simulator.cli;
 
 import io.gossip.runtime.ConfigurationException;
+import io.gossip.runtime.Settings;
 import io.gossip.simulator.chaos.ChaosRun;
 import io.gossip.simulator.chaos.Outcome;
 import io.gossip.simulator.check.Coverage;
@@ -94,12 +95,8 @@ final class ChaosCommand implements Callable<Integer> {
     }
 
     private void check() {
-        if (nodes < LEAST_NODES) {
-            throw new ConfigurationException("--nodes", nodes, LEAST_NODES + " or more");
-        }
-        if (runs < 1) {
-            throw new ConfigurationException("--runs", runs, "1 or more");
-        }
+        Settings.atLeast("--nodes", nodes, LEAST_NODES);
+        Settings.atLeast("--runs", runs, 1);
         if (duration.compareTo(SHORTEST) < 0 || duration.compareTo(LONGEST) > 0) {
             throw new ConfigurationException(
                     "--duration",

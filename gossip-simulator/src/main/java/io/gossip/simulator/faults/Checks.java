@@ -3,7 +3,7 @@ package io.gossip.simulator.faults;
 import java.time.Duration;
 import java.util.random.RandomGenerator;
 
-/** What is allowed for the parameters of several faults. */
+/** Range checks that several faults share. */
 final class Checks {
 
     private Checks() {}

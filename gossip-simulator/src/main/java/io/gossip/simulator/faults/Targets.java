@@ -151,9 +151,7 @@ public sealed interface Targets {
     }
 
     private static List<Host> running(Simulation simulation) {
-        return simulation.hosts().stream()
-                .filter(host -> host.life().isPresent())
-                .toList();
+        return simulation.running().stream().map(Life::host).toList();
     }
 
     /** The first steps of a Fisher-Yates shuffle, back in the order of all hosts. */

@@ -1,6 +1,7 @@
 package io.gossip.simulator.lifeguard;
 
 import io.gossip.runtime.ConfigurationException;
+import io.gossip.runtime.Settings;
 import io.gossip.simulator.terminal.CommandText;
 import io.gossip.simulator.terminal.ParallelRuns;
 import io.gossip.simulator.terminal.ProgressLine;
@@ -132,9 +133,7 @@ public final class LifeguardCommand implements Callable<Integer> {
             repetitions = 1;
             members = members.isEmpty() ? List.of(1, 8, 16, 32) : members;
         }
-        if (repetitions < 1) {
-            throw new ConfigurationException("--repetitions", repetitions, "1 or more");
-        }
+        Settings.atLeast("--repetitions", repetitions, 1);
         Grid grid = new Grid(
                 some("--members", members, Grid.WHOLE.members()),
                 some("--lengths", lengths, Grid.WHOLE.lengths()),

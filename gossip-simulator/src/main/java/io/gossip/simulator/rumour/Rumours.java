@@ -5,6 +5,7 @@ import io.gossip.memberlist.MemberlistConfigBuilder;
 import io.gossip.memberlist.Node;
 import io.gossip.memberlist.Refinement;
 import io.gossip.runtime.ConfigurationException;
+import io.gossip.runtime.Settings;
 import io.gossip.runtime.Subscription;
 import io.gossip.simulator.Chance;
 import io.gossip.simulator.Host;
@@ -45,15 +46,11 @@ public record Rumours(int nodes, double loss, int count, Timing timing, long see
      * @throws ConfigurationException for the first invalid value; names the value and what is allowed
      */
     public Rumours {
-        if (nodes < 2 || nodes > Scenario.MAX_NODES) {
-            throw new ConfigurationException("nodes", nodes, "2 to " + Scenario.MAX_NODES);
-        }
+        Settings.between("nodes", nodes, 2, Scenario.MAX_NODES);
         if (!(loss >= 0 && loss < 1)) {
             throw new ConfigurationException("loss", loss, "from 0 to less than 1");
         }
-        if (count < 1) {
-            throw new ConfigurationException("rumours", count, "1 or more");
-        }
+        Settings.atLeast("rumours", count, 1);
     }
 
     /**

@@ -1,6 +1,7 @@
 package io.gossip.simulator.scenario;
 
 import io.gossip.runtime.ConfigurationException;
+import io.gossip.runtime.Settings;
 import io.gossip.simulator.faults.FaultScript;
 import java.time.Duration;
 
@@ -49,9 +50,7 @@ public record Scenario(
      * @throws ConfigurationException naming the value and what is allowed
      */
     public Scenario {
-        if (nodes < 1 || nodes > MAX_NODES) {
-            throw new ConfigurationException("nodes", nodes, "1 to " + MAX_NODES);
-        }
+        Settings.between("nodes", nodes, 1, MAX_NODES);
         if (length.isNegative() || length.isZero()) {
             throw new ConfigurationException("length", length, "longer than zero");
         }

@@ -1,6 +1,6 @@
 package io.gossip.simulator.terminal;
 
-import io.gossip.runtime.ConfigurationException;
+import io.gossip.runtime.Settings;
 import java.util.List;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
@@ -36,9 +36,7 @@ public final class ParallelRuns {
      */
     public <T, R> void run(List<T> simulations, Function<T, R> run, BiConsumer<T, R> results)
             throws InterruptedException {
-        if (threads < 1) {
-            throw new ConfigurationException("--threads", threads, "1 or more");
-        }
+        Settings.atLeast("--threads", threads, 1);
         ExecutorService pool = Executors.newFixedThreadPool(threads);
         try {
             List<Future<R>> futures = simulations.stream()
