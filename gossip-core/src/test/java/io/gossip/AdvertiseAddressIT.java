@@ -58,7 +58,7 @@ class AdvertiseAddressIT {
     }
 
     @Test
-    void aNodeThatNoOtherReachesThereSaysSoAndNamesTheRemedy() {
+    void unreachableNodeLogsTheProblemAndTheRemedy() {
         try (Hosts hosts = Hosts.create("a", "container")) {
             hosts.address("a", "10.7.0.1");
             hosts.address("container", "10.7.0.2");

@@ -31,8 +31,8 @@ import java.util.stream.Stream;
  * The rules of the architecture for ArchUnit: the layers and the bans of {@code docs/architecture.md}.
  *
  * <p>A node is simulated byte for byte as it runs, so protocol code may reach no thread, lock, socket, clock or random
- * source except those it is handed. {@link ArchitectureTest} holds the code to the rules, {@link ArchitectureRulesBiteTest}
- * holds the rules to their word.
+ * source except those it is handed. {@link ArchitectureTest} applies the rules, and {@link ArchitectureRulesBiteTest}
+ * checks that they detect violations.
  */
 final class ArchitectureRules {
 
@@ -106,7 +106,7 @@ final class ArchitectureRules {
         return slices().matching("io.gossip.(**)").should().beFreeOfCycles().allowEmptyShould(true);
     }
 
-    /** A real node and its parts run without the simulated world, which only tests and the simulator build. */
+    /** Production code does not depend on the virtual environment, which only tests and the simulator use. */
     static ArchRule onlyTestsUseTheVirtualNetwork() {
         return noClasses()
                 .that()
@@ -338,7 +338,7 @@ final class ArchitectureRules {
         };
     }
 
-    /** The number of the layer, or -1 for what is not ours. */
+    /** The number of the layer, or -1 for a class outside this project. */
     private static int layerOf(JavaClass type) {
         for (int layer = 0; layer < LAYERS.size(); layer++) {
             if (belongsTo(LAYERS.get(layer), type)) {

@@ -13,7 +13,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Each architecture rule finds the sin it is there for; a rule that finds nothing would keep nothing. */
+/** Each architecture rule detects a deliberate violation, which shows that the rule works. */
 class ArchitectureRulesBiteTest {
 
     private static final JavaClasses SINS =
@@ -54,7 +54,7 @@ class ArchitectureRulesBiteTest {
     }
 
     @Test
-    void aConstantIsNoState() {
+    void constantsDoNotCountAsState() {
         assertThat(violations(ArchitectureRules.codeKeepsNoStaticState()))
                 .noneMatch(violation -> violation.contains("LIMIT"));
     }

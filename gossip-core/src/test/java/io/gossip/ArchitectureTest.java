@@ -7,14 +7,14 @@ import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The code keeps the layers and the bans of the architecture. */
+/** The code follows the layers and bans of the architecture. */
 class ArchitectureTest {
 
     private static final JavaClasses CODE = new ClassFileImporter().importPath("target/classes");
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("rules")
-    void theCodeKeepsTheRule(ArchRule rule) {
+    void codeFollowsTheRule(ArchRule rule) {
         rule.check(CODE);
     }
 

@@ -50,8 +50,8 @@ import org.junit.jupiter.api.Test;
 import org.slf4j.LoggerFactory;
 
 /**
- * What Go nodes send, damaged, to a running node: the bad is counted, logged at a limited rate and dropped. What the loop
- * throws comes out of {@link VirtualTime#advance}.
+ * Sends damaged Go messages to a running node, which must count bad input, log it at a limited rate and drop it.
+ * Exceptions on the event loop propagate from {@link VirtualTime#advance}.
  */
 class BadInputTest {
 
@@ -61,19 +61,19 @@ class BadInputTest {
     /** With {@code -Pall-tests}, there are as many more. */
     private static final int ALL = 5;
 
-    /** What may remain of all packets, in bytes. */
+    /** The memory that may still be in use after all packets, in bytes. */
     private static final long MOST_HEAP = 5_000_000;
 
     /** After that many packets, the classes are loaded. */
     private static final int WARM_UP = 1_000;
 
-    /** A hundred thousand of them are ten seconds, the time in which a kind of complaint is logged once. */
+    /** A hundred thousand take ten seconds, the interval in which each kind of warning is logged once. */
     private static final Duration PAUSE = Duration.ofNanos(100_000);
 
     /** For each place that logs: one line for each reason and sender, with a second one where the ten seconds end. */
     private static final int LINES = 2 * Reason.values().length;
 
-    /** A push/pull that brings no news; the answer tells all that the node believes. */
+    /** A push/pull without updates; the answer contains the node's whole state. */
     private static final byte[] TELL_ALL =
             HexFormat.of().parseHex("0683a44a6f696ec2a54e6f64657300ac5573657253746174654c656e00");
 
@@ -92,7 +92,7 @@ class BadInputTest {
     private VirtualTransport target;
     private long sentByTarget;
 
-    /** The cluster whose packets were captured, so that what they say concerns its members. */
+    /** The cluster in which the packets were captured, so that they refer to its members. */
     @BeforeEach
     void startCluster() {
         net.setLatency(Duration.ZERO);
@@ -108,7 +108,7 @@ class BadInputTest {
     }
 
     @AfterEach
-    void listenToTheLogNoMore() {
+    void stopRecordingTheLog() {
         logLines.detach();
     }
 
@@ -157,7 +157,7 @@ class BadInputTest {
     }
 
     @Test
-    void countsEachDamagedPacketOnceAndBelievesNothingOfIt() {
+    void countsEachDamagedPacketOnceAndIgnoresItsContent() {
         Mutations mutations = new Mutations(3, goPackets);
         for (int i = 0; i < PACKETS; i++) {
             byte[] packet = mutations.damagedBehindAChecksum();
@@ -194,12 +194,12 @@ class BadInputTest {
             byte[] before = everythingBelieved();
             long countedBefore = rejections.count;
 
-            // Not smaller, because the memory that each piece takes in this network is none of the node's.
+            // Not smaller, because the virtual network allocates memory for each piece, and that is not the node's.
             net.setSegmentSize(32 + random.nextInt(1 + bytes.length));
             long allocated = allocatedBy(() -> ask(bytes));
             net.setSegmentSize(8192);
 
-            // The answer, which tells of all members and events, included.
+            // Includes the answer, which lists all members and events.
             assertThat(allocated).as("allocated for %s", named(bytes)).isLessThan(1_000_000 + 200L * bytes.length);
             if (isNoRequest(bytes)) {
                 dropped++;
@@ -320,7 +320,7 @@ class BadInputTest {
         }
     }
 
-    /** Counts the messages of a packet, and what is none: if the node drops that many, it has taken nothing. */
+    /** Counts the messages and malformed parts of a packet: a node that drops that many has accepted nothing. */
     private static final class Parts implements PacketFraming.Sink {
 
         private final PacketFraming framing = new PacketFraming(FRAMING, codec(), new SplittableRandom(7));
@@ -406,7 +406,7 @@ class BadInputTest {
             this.samples = samples;
         }
 
-        /** Up to four changes: to the sample as it is, or within its checksum, or within one made anew. */
+        /** Up to four changes: to the raw sample, inside its checksum, or inside a recomputed checksum. */
         byte[] next() {
             byte[] bytes = pick().clone();
             int layers = random.nextInt(3);
@@ -469,7 +469,7 @@ class BadInputTest {
             }
         }
 
-        /** The end of another sample from somewhere in this one on. */
+        /** Replaces the rest of this sample, from a random position, with the end of another. */
         private byte[] spliced(byte[] bytes, int at) {
             byte[] other = pick();
             int from = random.nextInt(other.length);

@@ -12,12 +12,12 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Which classes a JVM loads that starts its first node, told by its log. */
+/** Reads from a JVM's log which classes it loads when it starts its first node. */
 class ClassPreloaderIT {
 
     private static List<String> loadedByTheStart;
 
-    /** What the JVM does that is looked at; loading a class marks a place in its log. */
+    /** The program of the observed JVM; loading a class marks a position in its log. */
     static final class FirstNode {
 
         private FirstNode() {}
@@ -30,13 +30,13 @@ class ClassPreloaderIT {
             try (GossipNode node = Gossip.builder()
                     .bind("127.0.0.1", 0)
                     .memberlist(settings -> settings.gossipInterval(
-                                    Duration.ZERO) // what comes later does not belong to the start
+                                    Duration.ZERO) // later classes are not part of the start
                             .probeInterval(Duration.ofHours(1))
                             .pushPullInterval(Duration.ofHours(1)))
                     .onEvent(event -> mark(ready))
                     .start()) {
                 node.serf().members();
-                ready.await(); // what closing needs does not belong to the start either
+                ready.await(); // classes needed for closing are not part of it either
             }
         }
 
@@ -50,7 +50,7 @@ class ClassPreloaderIT {
         }
     }
 
-    /** What users do. */
+    /** The usual way to start a node. */
     static final class PlainStart {
 
         private PlainStart() {}
@@ -61,7 +61,7 @@ class ClassPreloaderIT {
         }
     }
 
-    /** What programs do that start their node later. */
+    /** For programs that start their node later. */
     static final class Preload {
 
         private Preload() {}

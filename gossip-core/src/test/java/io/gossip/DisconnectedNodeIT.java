@@ -119,7 +119,7 @@ class DisconnectedNodeIT {
     }
 
     @Test
-    void movesIntoAnEnvironmentOfTheCallersAndBack() {
+    void movesIntoTheCallersEnvironmentAndBack() {
         String name = node.serf().self().name();
         node.serf().setTags(BILLING).join();
         ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor();

@@ -18,7 +18,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** What is refused before a socket is opened. */
+/** Settings that are rejected before a socket is opened. */
 class GossipBuilderTest {
 
     static Stream<Arguments> refused() {
@@ -57,7 +57,7 @@ class GossipBuilderTest {
 
     @ParameterizedTest
     @MethodSource("refused")
-    void refusesWhatCannotWorkAndNamesIt(String property, UnaryOperator<GossipBuilder> change) {
+    void rejectsAndNamesInvalidSettings(String property, UnaryOperator<GossipBuilder> change) {
         GossipBuilder builder = change.apply(Gossip.builder().bind("127.0.0.1", 0));
         assertThatThrownBy(builder::start)
                 .isInstanceOfSatisfying(
@@ -67,7 +67,7 @@ class GossipBuilderTest {
     }
 
     @Test
-    void whateverAnAdjustmentThrowsFailsTheFuture() {
+    void adjustmentThatThrowsFailsTheFuture() {
         AssertionError failure = new AssertionError("thrown on purpose");
         GossipBuilder builder = Gossip.builder().serf(settings -> {
             throw failure;
@@ -77,7 +77,7 @@ class GossipBuilderTest {
     }
 
     @Test
-    void makesAllAdjustmentsOfSerfInTheirOrder() {
+    void appliesSerfAdjustmentsInOrder() {
         List<String> made = new ArrayList<>();
         GossipBuilder builder = Gossip.builder()
                 .serf(settings -> {
@@ -106,7 +106,7 @@ class GossipBuilderTest {
     }
 
     @Test
-    void theDefaultNameTellsHostAddressAndPort() {
+    void defaultNameContainsHostAddressAndPort() {
         Address elsewhere = Address.of(Bytes.of(new byte[] {10, 0, 0, 7}), 7946);
         Address here = Address.of(Bytes.of(new byte[] {127, 0, 0, 1}), 7946);
         Address v6 = Address.of(Bytes.of(new byte[16]), 7946);

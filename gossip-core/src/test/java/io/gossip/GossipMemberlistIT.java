@@ -171,7 +171,7 @@ class GossipMemberlistIT {
     }
 
     @Test
-    void whatConcernsSerfIsRefused() {
+    void serfSettingsAreRejected() {
         assertThatThrownBy(
                         () -> Gossip.builder().tags(Map.of("service", "x")).startMemberlist(CompositeDelegate.none()))
                 .isInstanceOf(ConfigurationException.class)

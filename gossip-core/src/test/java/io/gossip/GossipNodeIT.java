@@ -154,7 +154,7 @@ class GossipNodeIT {
     }
 
     @Test
-    void closingTwiceIsClosingOnceAndFreesPortAndThreads() {
+    void closingIsIdempotentAndFreesPortAndThreads() {
         int port = Loopback.freePort();
         GossipNode node = start(local().name("closing").bind("127.0.0.1", port));
         node.close();
@@ -232,7 +232,7 @@ class GossipNodeIT {
         first.shutdown();
         start(local().name("lodger-3").eventLoops(loops)).close();
         loops.close();
-        // The thread says that it has ended as the last thing it does, not after it.
+        // The thread reports its end as its last action, while it is still alive.
         await().atMost(SOON).untilAsserted(() -> assertThatNoThreadIsNamed("gossip-shared"));
     }
 
@@ -270,7 +270,7 @@ class GossipNodeIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"overall", "per source"})
-    void onlySoManyStreamsAreOpenAtOnceAsAreAllowed(String limit) throws Exception {
+    void limitsTheNumberOfOpenStreams(String limit) throws Exception {
         GossipNode node = start(local().memberlist(settings ->
                 limit.equals("overall") ? settings.maxInboundStreams(1) : settings.maxInboundStreamsPerSource(1)));
         InetSocketAddress address = node.localAddress();

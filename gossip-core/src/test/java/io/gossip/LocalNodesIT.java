@@ -62,7 +62,7 @@ class LocalNodesIT {
     }
 
     @Test
-    void ignoresWhateverElseIsThere() throws Exception {
+    void ignoresUnrelatedFiles() throws Exception {
         LocalNodes nodes = new LocalNodes(parent);
         nodes.add(OPEN);
         Path folder = files().get(0).getParent();

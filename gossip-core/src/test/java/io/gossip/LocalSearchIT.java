@@ -11,9 +11,7 @@ import java.util.UUID;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/**
- * Nodes that find the others of their machine. They have a label of their own, so that they find no others than those of one test.
- */
+/** Nodes that find others on their machine. Each test has its own label, so its nodes find only each other. */
 class LocalSearchIT {
 
     private static final Duration SOON = Duration.ofSeconds(15);
@@ -46,7 +44,7 @@ class LocalSearchIT {
         GossipNode first = start("first", searching());
         GossipNode second = start("second", searching());
         await().atMost(SOON).until(() -> first.serf().members().size() == 2);
-        // Two more looks, after a quarter and half a second.
+        // Two more searches, after a quarter and half a second.
         await().during(Duration.ofSeconds(2))
                 .atMost(Duration.ofSeconds(3))
                 .until(() -> first.serf().members().size() == 2);

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A process that is stopped for a while and goes on, as a virtual machine does that is moved. */
+/** A process that is stopped for a while and then resumes, like a virtual machine during migration. */
 @DisabledOnOs(value = OS.WINDOWS, disabledReason = "there is no SIGSTOP")
 @Tag("slow")
 class PausedProcessIT {

@@ -13,7 +13,7 @@ import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Asks real nodes for their services, as a program that is no member. */
+/** Asks real nodes for their services without becoming a member. */
 class ServiceLookupIT {
 
     private static final String KEY = "MDEyMzQ1Njc4OWFiY2RlZg==";
@@ -65,11 +65,11 @@ class ServiceLookupIT {
 
     @Test
     void saysThatNoSeedAnswers() {
-        String nobody = "127.0.0.1:" + Loopback.freePort();
+        String unreachable = "127.0.0.1:" + Loopback.freePort();
 
         assertThatExceptionOfType(UncheckedIOException.class)
-                .isThrownBy(() -> client().seeds(nobody).lookup("config"))
-                .withMessageContaining("no seed answers: " + nobody + ": ");
+                .isThrownBy(() -> client().seeds(unreachable).lookup("config"))
+                .withMessageContaining("no seed answers: " + unreachable + ": ");
     }
 
     private GossipNode start(GossipBuilder builder) {

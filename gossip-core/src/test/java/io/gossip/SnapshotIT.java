@@ -122,7 +122,7 @@ class SnapshotIT {
         return log;
     }
 
-    /** Prints the events it gets until it is killed, or whoever started it is gone. */
+    /** Prints the events it receives until it is killed or its parent process ends. */
     static final class Program {
 
         static final String EVENT = "user event: ";

@@ -23,7 +23,7 @@ class ServiceTagsTest {
     }
 
     @Test
-    void hostSecurityAndIdCanBeSaid() {
+    void hostSecurityAndIdCanBeSet() {
         assertThat(ServiceTags.fromMember(member(
                         "n1",
                         Map.of(
@@ -125,7 +125,7 @@ class ServiceTagsTest {
     }
 
     @Test
-    void aServiceMayHaveASuffixWithoutThereBeingOneThatHasNone() {
+    void allServicesMayHaveASuffix() {
         assertThat(ServiceTags.fromMember(
                         member("n1", Map.of("service.x", "a", "port.x", "1", "id.x", "me", "port", "2", "zone", "z"))))
                 .containsExactly(new ServiceInstance("me", "a", "10.0.0.1", 1, false, Map.of("zone", "z"), "n1"));
@@ -175,7 +175,7 @@ class ServiceTagsTest {
     }
 
     @Test
-    void whatIsWrittenIsReadBack() {
+    void writtenTagsAreReadBack() {
         List<ServiceRegistration> services = List.of(
                 new ServiceRegistration("billing", 8080, false, null, Map.of("version", "7")),
                 new ServiceRegistration("billing-admin", 9090, true, "admin.example.org", Map.of("team", "ops")),
@@ -223,7 +223,7 @@ class ServiceTagsTest {
     }
 
     @Test
-    void withoutServicesTheTagsAreWhatTheyAre() {
+    void tagsAreUnchangedWithoutServices() {
         Map<String, String> tags = Map.of("service", "by hand", "port", "80");
         assertThat(ServiceTags.toTags(List.of(), tags)).isEqualTo(tags);
     }

@@ -14,7 +14,7 @@ class ReadmeTest {
     private static final Path PROGRAM = Path.of("src", "test", "java", "io", "gossip", "example", "Billing.java");
 
     @Test
-    void theReadmeShowsTheWholeOfIt() throws IOException {
+    void readmeShowsTheWholeProgram() throws IOException {
         String program = Files.readString(PROGRAM);
         String shown = program.substring(program.indexOf("import ")).strip();
         assertThat(Files.readString(README)).contains("```java\n" + shown + "\n```");

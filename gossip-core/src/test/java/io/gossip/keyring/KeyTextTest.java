@@ -25,7 +25,7 @@ class KeyTextTest {
     }
 
     @Test
-    void doesNotMindTheEndOfALine() {
+    void ignoresLineEndings() {
         assertThat(KeyText.parse(" MDEyMzQ1Njc4OWFiY2RlZg==\r\n")).isEqualTo(KeyText.parse("MDEyMzQ1Njc4OWFiY2RlZg=="));
     }
 
@@ -39,7 +39,7 @@ class KeyTextTest {
         "MDEyMzQ1Njc4OWFiY2RlZg=, not base64",
         "MDEyMzQ1Njc4OWFiY2-_Zg==, not base64"
     })
-    void saysWhatATextIsInsteadOfAKey(String text, String instead) {
+    void explainsWhyATextIsNotAKey(String text, String instead) {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> KeyText.parse(text))
                 .withMessage(instead)

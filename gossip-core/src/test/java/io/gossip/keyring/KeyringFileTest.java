@@ -83,7 +83,7 @@ class KeyringFileTest {
     }
 
     @Test
-    void givesTheFileToItsOwnerAlone() throws IOException {
+    void restrictsTheFileToItsOwner() throws IOException {
         content("[\"" + KEY_A + "\"]");
         Files.setPosixFilePermissions(path, PosixFilePermissions.fromString("rw-rw-rw-"));
         file.write(List.of(B));
@@ -140,7 +140,7 @@ class KeyringFileTest {
                 "[\"secret!\"]                 | has a key that is not base64 (number 1)",
                 "[\"\"]                        | has a key that is empty (number 1)"
             })
-    void saysWhatIsWrongWithTheContentAndNeverAKey(String content, String why) throws IOException {
+    void reportsInvalidContentWithoutShowingKeys(String content, String why) throws IOException {
         content(content);
         assertRefused(why);
     }

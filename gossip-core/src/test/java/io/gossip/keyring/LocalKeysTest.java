@@ -41,7 +41,7 @@ class LocalKeysTest {
     }
 
     @Test
-    void whatTheRulesForbidFailsTheFutureAndChangesNothing() {
+    void forbiddenChangeFailsTheFutureAndHasNoEffect() {
         LocalKeys keys = new LocalKeys(keyring, null, blocking::add);
         assertRefused(keys.install(Bytes.of(new byte[15])));
         assertRefused(keys.use(B));

@@ -21,7 +21,7 @@ class AdmissionTest {
 
     private static final Duration LONGER_THAN_A_SUSPICION = Duration.ofSeconds(10);
 
-    private final Rig rig = new Rig(settings -> settings.streamTimeout(Duration.ofMinutes(2))); // patience of 30 s
+    private final Rig rig = new Rig(settings -> settings.streamTimeout(Duration.ofMinutes(2))); // a timeout of 30 s
     private final List<Runnable> questions = new ArrayList<>();
     private final List<String> refused = new ArrayList<>();
     private final Membership membership = new Membership(
@@ -55,7 +55,7 @@ class AdmissionTest {
     }
 
     @Test
-    void whatNeedsNoConsentDoesNotWaitForWhatComesWithIt() {
+    void updatesThatNeedNoConsentDoNotWaitForOthers() {
         membership.suspect(suspect("b", 1, "d"));
         merge(known("c", 1, NodeState.ALIVE), known("b", 2, NodeState.ALIVE));
         assertThat(rig.state("b")).isEqualTo(NodeState.ALIVE);
@@ -152,7 +152,7 @@ class AdmissionTest {
         assertThat(questions).hasSize(1);
     }
 
-    /** Answers all that waits now. */
+    /** Answers all waiting questions. */
     private void answer() {
         List<Runnable> waiting = List.copyOf(questions);
         questions.clear();

@@ -61,7 +61,7 @@ class AntiEntropyTest {
     }
 
     @Test
-    void tellsEverythingItKnowsTheGoneAndItselfIncluded() {
+    void sendsAllKnownNodesIncludingDepartedOnesAndItself() {
         rig.membership.alive(alive("b", 2, "web"));
         rig.membership.alive(alive("c", 1));
         rig.membership.suspect(suspect("c", 3, "b"));
@@ -142,7 +142,7 @@ class AntiEntropyTest {
     }
 
     @Test
-    void mergesWhatItIsTold() {
+    void mergesTheReceivedState() {
         assertThat(merge(view("", known("b", 1, NodeState.ALIVE)), false)).isNull();
         assertThat(rig.state("b")).isEqualTo(NodeState.ALIVE);
         assertThat(rig.application.remoteStates).isEmpty();
@@ -168,7 +168,7 @@ class AntiEntropyTest {
     }
 
     @Test
-    void norIfTheyDoNotFitAnyMoreWhenTheMergeDelegateHasAnswered() {
+    void nothingIsMergedIfVersionsNoLongerFitAfterTheMergeDelegateAnswers() {
         Versions foreign = new Versions(1, 5, 2, 3, 4, 3);
         MergeDelegate slow = nodes -> {
             rig.membership.alive(alive("c", 1, foreign));
@@ -253,7 +253,7 @@ class AntiEntropyTest {
     }
 
     @Test
-    void reportsHowLongAnExchangeTookWhateverCameOfIt() {
+    void reportsTheDurationOfAnExchangeRegardlessOfItsResult() {
         rig.net.setLatency(Duration.ofMillis(20));
         exchange(rig.stranger("b").answersStreams(request -> view("")), true);
         rig.advanceMillis(1000);
@@ -465,7 +465,7 @@ class AntiEntropyTest {
         outcomes.add(failure == null ? "done" : failure);
     }
 
-    /** What was wrong, or null. */
+    /** The error, or null. */
     private @Nullable String merge(PushPull theirs, boolean join) {
         List<@Nullable String> refusals = new ArrayList<>();
         rig.antiEntropy.merge(Say.addressOf("b").socketAddress(), theirs, join, refusals::add);

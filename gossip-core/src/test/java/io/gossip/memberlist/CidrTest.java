@@ -37,7 +37,7 @@ class CidrTest {
     }
 
     @Test
-    void takesTheMappedFormOfAnIpv4AddressForTheSame() {
+    void treatsAMappedIpv4AddressAsEqual() {
         Cidr network = Cidr.parse("10.0.0.0/8");
         assertThat(network.contains(HexFormat.of().parseHex("00000000000000000000ffff0a010203")))
                 .isTrue();
@@ -63,7 +63,7 @@ class CidrTest {
                 "10.0.0.0/x",
                 "300.0.0.0/8"
             })
-    void refusesWhatIsNoNetwork(String text) {
+    void rejectsInvalidNetworks(String text) {
         assertThatThrownBy(() -> Cidr.parse(text))
                 .isInstanceOf(ConfigurationException.class)
                 .hasMessageContainingAll("allowedNetworks", text, "10.0.0.0/8");

@@ -63,7 +63,7 @@ class ClusterTest {
         });
     }
 
-    /** In Go the nacks of its helpers come too late, and it doubts itself for each of them. */
+    /** In Go, the helpers' nacks arrive too late, and each one worsens the node's health score. */
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4, 5})
     void nodeThatFindsADeadOneKeepsItsHealthScore(long seed) {
@@ -337,7 +337,7 @@ class ClusterTest {
         }
     }
 
-    /** Go waits 13.2 s here: it counts the one that has just left among those who could confirm the suspicion. */
+    /** Go waits 13.2 s here, because it expects a confirmation from the node that has just left. */
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4, 5})
     void nodeThatHasJustLeftIsNotWaitedForWhenOneOfTheThreeOthersCrashes(long seed) {

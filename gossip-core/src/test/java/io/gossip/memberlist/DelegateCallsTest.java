@@ -26,7 +26,7 @@ class DelegateCallsTest {
     private int folded;
 
     @Test
-    void onlySoManyQuestionsWait() {
+    void limitsTheNumberOfWaitingQuestions() {
         assertThat(ask("1", 0)).isTrue();
         assertThat(ask("2", 0)).isTrue();
         assertThat(ask("3", 0)).isTrue();
@@ -38,7 +38,7 @@ class DelegateCallsTest {
     }
 
     @Test
-    void onlySoManyBytesWaitWithThem() {
+    void limitsTheBytesOfWaitingQuestions() {
         assertThat(ask("1", 60)).isTrue();
         assertThat(ask("2", 41)).isFalse();
         assertThat(ask("3", 40)).isTrue();
@@ -48,13 +48,13 @@ class DelegateCallsTest {
     }
 
     @Test
-    void whatHoldsNothingWaitsHoweverMuchIsHeld() {
+    void callsWithoutDataAreExemptFromTheByteLimit() {
         assertThat(ask("1", 100)).isTrue();
         assertThat(ask("2", 0)).isTrue();
     }
 
     @Test
-    void whatIsLargerThanAllThatMayBeHeldIsAskedForItself() {
+    void oversizedQuestionIsAcceptedOnlyOnItsOwn() {
         assertThat(ask("1", 101)).isTrue();
         assertThat(ask("2", 1)).isFalse();
         applicationAnswers();
@@ -65,7 +65,7 @@ class DelegateCallsTest {
     }
 
     @Test
-    void changesBeyondThemAreToldAsOneForEachNode() {
+    void changesAboveTheLimitAreMergedPerNode() {
         for (String node : List.of("b", "c", "d", "e", "f")) {
             assertThat(change(Kind.JOINED, node)).isTrue();
         }

@@ -56,11 +56,11 @@ class EncryptionTest {
     }
 
     private final TestCluster cluster = new TestCluster(1);
-    private final List<TestNode> everybody = new ArrayList<>();
+    private final List<TestNode> allNodes = new ArrayList<>();
 
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3})
-    void aClusterIsMovedToEncryptionNodeByNodeWithoutLosingAnybody(long seed) {
+    void clusterMigratesToEncryptionWithoutLosingMembers(long seed) {
         TestCluster moving = new TestCluster(seed);
         TestNode[] nodes = new TestNode[3];
         for (int i = 0; i < 3; i++) {
@@ -78,7 +78,7 @@ class EncryptionTest {
                 assertThat(moving.converged()).as("node %s: %s", i, phase).isTrue();
             }
         }
-        assertThat(everybody).hasSize(12).allSatisfy(node -> {
+        assertThat(allNodes).hasSize(12).allSatisfy(node -> {
             assertThat(node.application.declaredDead()).isEmpty();
             assertThat(node.metrics.suspected).isZero();
             assertThat(node.metrics.rejected).isEmpty();
@@ -173,7 +173,7 @@ class EncryptionTest {
     }
 
     @Test
-    void noNonceIsDrawnFromTheChanceOfTheProtocol() {
+    void noncesDoNotUseTheProtocolsRandomSource() {
         RandomGenerator chance = new RandomGenerator() {
             private final SplittableRandom source = new SplittableRandom(1);
 
@@ -249,7 +249,7 @@ class EncryptionTest {
     private TestNode start(TestCluster in, String name, String host, FramingConfig framing) {
         TestNode node =
                 in.prepare(MemberlistConfig.lan(name).framing(framing), host).start();
-        everybody.add(node);
+        allNodes.add(node);
         return node;
     }
 

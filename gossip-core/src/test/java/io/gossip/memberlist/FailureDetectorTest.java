@@ -71,7 +71,7 @@ class FailureDetectorTest {
     }
 
     @Test
-    void probesNeitherItselfNorTheGone() {
+    void probesNeitherItselfNorDepartedNodes() {
         healthy("b", "c", "d");
         rig.membership.dead(dead("b", 1, "c"));
         rig.membership.dead(left("c", 1));
@@ -117,7 +117,7 @@ class FailureDetectorTest {
     }
 
     @Test
-    void forgetsTheGoneAtTheEndOfAPassWithoutAWord() {
+    void silentlyForgetsDepartedNodesAtTheEndOfAPass() {
         healthy("b", "c");
         rig.membership.dead(dead("b", 1, "c"));
         rig.forget();
@@ -163,7 +163,7 @@ class FailureDetectorTest {
     }
 
     @Test
-    void aNodeThatDoubtsItselfWaitsLongerForAnswers() {
+    void unhealthyNodeWaitsLongerForAnswers() {
         Peer b = rig.peer("b");
         rig.health.adjust(3);
         long start = rig.time.nanoTime();
@@ -179,7 +179,7 @@ class FailureDetectorTest {
     }
 
     @Test
-    void answersEndTheDoubtAndTheProbesComeInTheirUsualTime() {
+    void answersRestoreHealthAndTheProbeInterval() {
         Peer b = healthy("b").get(0);
         rig.health.adjust(3);
         long start = rig.time.nanoTime();

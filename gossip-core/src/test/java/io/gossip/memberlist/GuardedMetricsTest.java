@@ -25,7 +25,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 class GuardedMetricsTest {
 
-    /** For a parameter of each type a value that is not its default. */
+    /** A non-default value for each parameter type. */
     private static final Map<Class<?>, Object> VALUES = Map.of(
             int.class,
             7,
@@ -36,7 +36,7 @@ class GuardedMetricsTest {
             NodeState.class,
             NodeState.SUSPECT);
 
-    /** One for all tests, or each would fill the log with the same. */
+    /** Shared by all tests, so that they do not log the same lines repeatedly. */
     private static final LogLimiter LIMITER = new LogLimiter(new VirtualTime().eventLoop());
 
     private final List<String> reports = new ArrayList<>();
@@ -57,7 +57,7 @@ class GuardedMetricsTest {
 
     @ParameterizedTest
     @MethodSource("reports")
-    void keepsToItselfWhatAReportThrows(Method report) {
+    void catchesExceptionsFromMetrics(Method report) {
         assertThatCode(() -> call(report, throwing(new IllegalStateException("thrown on purpose"))))
                 .doesNotThrowAnyException();
         assertThatCode(() -> call(report, throwing(new NoClassDefFoundError("thrown on purpose"))))

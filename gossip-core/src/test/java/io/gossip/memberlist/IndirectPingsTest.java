@@ -20,7 +20,7 @@ class IndirectPingsTest {
     private Peer c = rig.peer("c");
 
     @Test
-    void theTargetIsPingedInOurNameWithANumberOfOurs() {
+    void targetIsPingedWithOurNameAndSequenceNumber() {
         b.tells(request(77, true));
         Ping ping = c.heard(Ping.class).get(0);
         assertThat(ping.node()).isEqualTo("c");
@@ -134,7 +134,7 @@ class IndirectPingsTest {
     }
 
     @Test
-    void nodeThatIsNoMemberIsNotPingedWhichIsReportedAtOnce() {
+    void nonMemberIsNotPingedAndThisIsReportedAtOnce() {
         Peer x = rig.stranger("x");
         b.tells(new IndirectPing(77, x.address, "x", true, b.address, "b"));
         assertThat(x.heard).isEmpty();
@@ -156,7 +156,7 @@ class IndirectPingsTest {
     }
 
     @Test
-    void aMissingPortIsOurs() {
+    void missingPortDefaultsToOurs() {
         b.tells(new IndirectPing(77, Address.of(c.address.ip(), 0), "c", true, b.address, "b"));
         assertThat(c.heard(Ping.class)).hasSize(1);
     }
@@ -172,7 +172,7 @@ class IndirectPingsTest {
     }
 
     @Test
-    void thePatienceIsOurOwnProbeTimeout() {
+    void waitsForItsOwnProbeTimeout() {
         rig = new Rig(settings -> settings.probeTimeout(Duration.ofMillis(200)));
         b = rig.peer("b");
         c = rig.peer("c");
@@ -195,7 +195,7 @@ class IndirectPingsTest {
 
     /** That is how it finds out whether it can be reached at its address. */
     @Test
-    void aNodeThatIsNoMemberIsPingedIfItAsksForItself() {
+    void nonMemberIsPingedAtItsOwnRequest() {
         Peer x = rig.stranger("x").answersPings();
         x.tells(new IndirectPing(77, x.address, "x", true, null, "x"));
         assertThat(x.heard(Ping.class)).hasSize(1);
@@ -203,7 +203,7 @@ class IndirectPingsTest {
     }
 
     @Test
-    void onlySoManyAreUnderWayAtATime() {
+    void limitsTheNumberOfConcurrentRequests() {
         rig = new Rig(settings -> settings.maxIndirectPings(2));
         b = rig.peer("b");
         c = rig.peer("c");

@@ -161,7 +161,7 @@ class JoinerTest {
     }
 
     @Test
-    void whereNamesAreRequiredNoSeedMayBeAllThereIs() {
+    void contactsNoSeedIfAllLackARequiredName() {
         rig = new Rig(settings -> settings.requireNodeNames(true));
         join("10.0.0.3:7946");
         assertThat(result().contacted()).isZero();

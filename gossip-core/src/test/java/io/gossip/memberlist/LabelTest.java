@@ -78,7 +78,7 @@ class LabelTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void nodeWhoseLabelsAreRemovedElsewhereAcceptsOnlyWhatHasNone(boolean encrypted) {
+    void nodeWhoseLabelsAreRemovedElsewhereAcceptsOnlyUnlabelledInput(boolean encrypted) {
         FramingConfig whole = framing("blue", encrypted);
         Rig rig = new Rig(settings -> settings.framing(new FramingConfig(
                 whole.label(), true, true, whole.keyring(), true, true, 1, false, WireLimits.DEFAULTS)));

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.slf4j.LoggerFactory;
 
-/** What a node logs that finds no other: nothing, then a line, and a warning only if an operator has something to do. */
+/** A node that finds no others first logs nothing, then one line. It warns only if an operator has to act. */
 class LonelyNodeTest {
 
     private final Logger logger = (Logger) LoggerFactory.getLogger(Rejoiner.class);

@@ -16,7 +16,7 @@ class MemberChangeTest {
 
     @ParameterizedTest
     @EnumSource
-    void whatHappensAloneIsToldAsItIs(Kind kind) {
+    void singleChangeIsReportedUnchanged(Kind kind) {
         MemberChange change = new MemberChange(kind, node(1));
         assertThat(sums.add(kind == Kind.JOINED ? null : Kind.JOINED, null, change))
                 .isEqualTo(change);
@@ -37,7 +37,7 @@ class MemberChangeTest {
         "SUSPECTED, LEFT, LEFT",
         "LEFT, JOINED, UPDATED"
     })
-    void twoComeToOneThatTellsTheNewestState(Kind first, Kind second, Kind both) {
+    void twoChangesMergeIntoOneWithTheLatestState(Kind first, Kind second, Kind both) {
         Kind known = first == Kind.JOINED ? null : Kind.JOINED;
         assertThat(sums.add(known, new MemberChange(first, node(1)), new MemberChange(second, node(2))))
                 .isEqualTo(new MemberChange(both, node(2)));

@@ -71,7 +71,7 @@ class MemberTableTest {
     }
 
     @Test
-    void knowsSinceWhenANodeIsInItsState() {
+    void recordsWhenANodeEnteredItsState() {
         MemberEntry entry = add("b", NodeState.ALIVE);
         table.changeState(entry, NodeState.SUSPECT, START + SECOND);
         assertThat(entry.nanosInState(START + 3 * SECOND)).isEqualTo(2 * SECOND);

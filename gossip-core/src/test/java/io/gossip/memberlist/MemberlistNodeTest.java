@@ -137,10 +137,10 @@ class MemberlistNodeTest {
         assertThat(n1.node.localNode().meta()).isEqualTo(n1.application.meta);
     }
 
-    /** A key that is installed later takes its room, and the highest incarnation too. */
+    /** Room is reserved for a key that is installed later, and for the highest incarnation. */
     @ParameterizedTest
     @ValueSource(ints = {0, 1})
-    void whatWasAcceptedFitsWithAKeyAsWell(int encryptionVersion) {
+    void acceptedMetadataStillFitsWithEncryption(int encryptionVersion) {
         Keyring keys = new Keyring();
         FramingConfig framing =
                 new FramingConfig("", false, false, keys, true, true, encryptionVersion, false, WireLimits.DEFAULTS);
@@ -158,7 +158,7 @@ class MemberlistNodeTest {
     }
 
     @Test
-    void aSeedThatIsNoAddressIsRefusedAtOnce() {
+    void malformedSeedIsRejectedAtOnce() {
         TestNode n1 = cluster.start();
         assertThatThrownBy(() -> n1.run(() -> n1.node.join(List.of("10.0.0.2", "host:http"), result -> {})))
                 .isInstanceOf(ConfigurationException.class)
@@ -168,7 +168,7 @@ class MemberlistNodeTest {
     }
 
     @Test
-    void aNodeThatJoinsTellsWhatCameOfIt() {
+    void joinReportsItsResult() {
         TestNode n1 = cluster.start();
         TestNode n2 = cluster.start();
         List<JoinResult> results = n2.join(n1);
@@ -178,7 +178,7 @@ class MemberlistNodeTest {
     }
 
     @Test
-    void viewsAreSnapshotsThatLeaveOutTheGone() {
+    void viewsAreSnapshotsWithoutDepartedNodes() {
         List<TestNode> nodes = cluster.form(3);
         List<Node> before = nodes.get(0).node.members();
         nodes.get(2).run(() -> nodes.get(2).node.leave(LONG, () -> {}));
@@ -222,7 +222,7 @@ class MemberlistNodeTest {
     }
 
     @Test
-    void leavingIsDoneWhenItsTimeIsOver() {
+    void leaveCompletesAtItsTimeout() {
         cluster = new TestCluster(
                 1,
                 name -> MemberlistConfig.lan(name).gossipInterval(Duration.ZERO).probeInterval(Duration.ZERO));
@@ -245,7 +245,7 @@ class MemberlistNodeTest {
     }
 
     @Test
-    void aNodeThatLeftGoesOnToAnswerAndToListen() {
+    void nodeThatLeftKeepsAnsweringAndListening() {
         List<TestNode> nodes = cluster.form(3);
         leave(nodes.get(0));
         cluster.advance(Duration.ofMinutes(3));
@@ -276,7 +276,7 @@ class MemberlistNodeTest {
     }
 
     @Test
-    void newMetaOfANodeThatLeftIsNothing() {
+    void metadataUpdateAfterLeavingHasNoEffect() {
         TestNode n1 = cluster.form(2).get(0);
         leave(n1);
         cluster.advance(LONG);
@@ -300,7 +300,7 @@ class MemberlistNodeTest {
     }
 
     @Test
-    void aMessageThatFitsIntoNoPacketIsRefusedInPlainWords() {
+    void messageTooLargeForAPacketIsRejectedWithAClearError() {
         List<TestNode> nodes = cluster.form(2);
         Address to = nodes.get(1).node.localNode().address();
         List<Integer> sizes = new ArrayList<>();
@@ -314,7 +314,7 @@ class MemberlistNodeTest {
     }
 
     @Test
-    void roomForAMessageIsWhatLabelAndEncryptionLeave() {
+    void labelAndEncryptionReduceTheRoomForAMessage() {
         Keyring keyring = new Keyring();
         keyring.add(Say.text("0123456789abcdef"));
         cluster = new TestCluster(
@@ -332,7 +332,7 @@ class MemberlistNodeTest {
     }
 
     @Test
-    void aMessageThatNoStreamCarriesIsRefusedInPlainWords() {
+    void messageTooLargeForAStreamIsRejectedWithAClearError() {
         WireLimits limits =
                 new WireLimits(255, 512, 1024, 65_536, 1024, 3, 1 << 20, 1 << 20, 1 << 20, 10, 0, 2 << 20, 99);
         FramingConfig framing = new FramingConfig("", false, false, new Keyring(), true, true, 1, false, limits);
@@ -489,7 +489,7 @@ class MemberlistNodeTest {
     @Test
     void nodesThatStartTogetherDoNotExchangeTheirStatesInStep() {
         List<TestNode> nodes = startTogether(20);
-        cluster.advance(Duration.ofSeconds(15)); // those that follow on newcomers are over
+        cluster.advance(Duration.ofSeconds(15)); // those triggered by new members are over
         Map<TestNode, Integer> before = new HashMap<>();
         nodes.forEach(node -> before.put(node, node.metrics.streamsConnected));
         List<Integer> begunPerSecond = new ArrayList<>();
@@ -590,7 +590,7 @@ class MemberlistNodeTest {
     }
 
     @Test
-    void aShortPauseIsNoPause() {
+    void shortPauseIsIgnored() {
         List<TestNode> nodes = cluster.form(3);
         TestNode n1 = nodes.get(0);
         cluster.advance(LONG);

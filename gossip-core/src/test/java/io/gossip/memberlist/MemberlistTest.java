@@ -170,12 +170,12 @@ class MemberlistTest {
         start("b", CompositeDelegate.none());
         CompletableFuture<Duration> b = a.ping("b", Say.addressOf("b"));
         CompletableFuture<Duration> otherName = a.ping("c", Say.addressOf("b"));
-        CompletableFuture<Duration> nobody = a.ping("c", Say.addressOf("c"));
+        CompletableFuture<Duration> unreachable = a.ping("c", Say.addressOf("c"));
         time.advance(Duration.ofMillis(499));
         assertThat(b).isCompletedWithValue(LATENCY.multipliedBy(2));
         assertThat(otherName).isNotDone();
         time.advance(Duration.ofMillis(2));
-        assertThat(List.of(otherName, nobody))
+        assertThat(List.of(otherName, unreachable))
                 .allSatisfy(silent -> assertThat(silent)
                         .failsWithin(Duration.ZERO)
                         .withThrowableThat()
@@ -205,7 +205,7 @@ class MemberlistTest {
     }
 
     @Test
-    void aMessageThatFitsIntoNoPacketFailsInPlainWords() {
+    void messageTooLargeForAPacketFailsWithAClearError() {
         Memberlist a = start("a", CompositeDelegate.none());
         CompletableFuture<Void> unsent = a.sendBestEffort(Say.addressOf("b"), Say.noise(2000, 1));
         time.advance(LONG);
@@ -286,7 +286,7 @@ class MemberlistTest {
     }
 
     @Test
-    void whatIsUrgentGoesFirstIfNotEverythingFits() {
+    void urgentBroadcastsGoFirstIfNotAllFit() {
         Memberlist a = start("a", CompositeDelegate.none());
         joined("b", a, CompositeDelegate.none().withNode(hearing("b")));
         time.advance(LONG);
@@ -335,7 +335,7 @@ class MemberlistTest {
     }
 
     @Test
-    void nodeRefusedByTheAliveDelegateIsNoMember() {
+    void nodeRefusedByTheAliveDelegateIsNotAMember() {
         Memberlist a = start("a", CompositeDelegate.none().withAlive(node -> {
             heard.add(node.name() + " " + node.state());
             return !node.name().equals("c");
@@ -349,7 +349,7 @@ class MemberlistTest {
     }
 
     @Test
-    void newsOfAMemberIsPutBeforeTheAliveDelegateToo() {
+    void aliveDelegateAlsoChecksUpdatesOfMembers() {
         Memberlist a = start(
                 "a", CompositeDelegate.none().withAlive(node -> !node.meta().equals(Say.text("evil"))));
         Memberlist b = joined("b", a, CompositeDelegate.none());
@@ -561,7 +561,7 @@ class MemberlistTest {
     }
 
     @Test
-    void theMembersAreThereWhenTheStateOfTheApplicationComes() {
+    void membersAreKnownWhenTheApplicationStateArrives() {
         List<Memberlist> self = new ArrayList<>();
         Memberlist a =
                 start("a", CompositeDelegate.none().withAlive(node -> true).withNode(new NodeDelegate() {

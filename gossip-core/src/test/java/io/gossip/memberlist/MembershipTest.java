@@ -69,7 +69,7 @@ class MembershipTest {
     class WhenANodeIsSaidToBeAlive {
 
         @Test
-        void anUnknownOneJoins() {
+        void unknownNodeJoins() {
             Alive message = new Alive(7, "b", addressOf("b"), Say.text("web"), new Versions(2, 4, 3, 1, 1, 1));
             membership.alive(message);
             assertThat(rig.application.events).singleElement().satisfies(event -> {
@@ -111,7 +111,7 @@ class MembershipTest {
         }
 
         @Test
-        void theSameMetaIsNoUpdateButPassedOn() {
+        void unchangedMetadataIsPassedOnWithoutAnUpdate() {
             bIs(NodeState.ALIVE);
             membership.alive(alive("b", 2));
             assertThat(rig.application.takeEvents()).isEmpty();
@@ -120,7 +120,7 @@ class MembershipTest {
         }
 
         @Test
-        void newVersionsAreTakenOver() {
+        void newVersionsAreAdopted() {
             bIs(NodeState.ALIVE);
             membership.alive(alive("b", 2, new Versions(1, 4, 3, 0, 0, 0)));
             assertThat(rig.entry("b").versions).isEqualTo(new Versions(1, 4, 3, 0, 0, 0));
@@ -179,7 +179,7 @@ class MembershipTest {
         }
 
         @Test
-        void aMissingPortIsOurs() {
+        void missingPortDefaultsToOurs() {
             membership.alive(alive("b", 1, Say.address("10.0.0.2", 0)));
             assertThat(rig.entry("b").address).isEqualTo(addressOf("b"));
             assertThat(rig.news()).containsExactly(alive("b", 1));
@@ -287,7 +287,7 @@ class MembershipTest {
         }
 
         @Test
-        void itNeverIsIfThatIsSwitchedOff() {
+        void nameIsNeverFreedIfReclaimingIsDisabled() {
             use(new Rig(settings -> settings.deadNodeReclaim(Duration.ZERO)));
             bIs(NodeState.DEAD);
             rig.time.advance(Duration.ofDays(1));
@@ -320,7 +320,7 @@ class MembershipTest {
         }
 
         @Test
-        void oneThatIsAccusedOfWhatTheOldInstanceDidIsToldToContradict() {
+        void newInstanceIsToldToRefuteAccusationsAgainstTheOldOne() {
             bIs(NodeState.DEAD);
             membership.dead(dead("b", 6, "c"));
             membership.alive(alive("b", 1, ELSEWHERE));
@@ -336,7 +336,7 @@ class MembershipTest {
         }
 
         @Test
-        void theOldInstanceKeepsItIfItContradictsInTime() {
+        void oldInstanceKeepsItsNameIfItRefutesInTime() {
             bIs(NodeState.ALIVE);
             membership.alive(alive("b", 2, ELSEWHERE));
             membership.dead(dead("b", 1, "c"));
@@ -351,14 +351,14 @@ class MembershipTest {
     class WhenAnotherNodeAnnouncesTheAddressOfThisOne {
 
         @Test
-        void itIsTheOneThatRanThereBeforeAndIgnored() {
+        void isIgnoredAsAPredecessorAtThisAddress() {
             membership.alive(alive("b", 1, addressOf("a")));
             assertThat(rig.table.get("b")).isNull();
             expectNothingHappened();
         }
 
         @Test
-        void aNodeThatKnowsNoOtherIsThereItselfWhichIsLogged() {
+        void logsAPeerThatAnnouncesTheSameAddress() {
             try (RecordedLog log = new RecordedLog()) {
                 membership.merge(List.of(told("old", addressOf("a")), told("c", addressOf("c"))), () -> {});
                 assertThat(log.messagesOf("Membership")).noneMatch(line -> line.contains("advertise"));
@@ -390,7 +390,7 @@ class MembershipTest {
         }
 
         @Test
-        void aHigherIncarnationIsTakenOver() {
+        void higherIncarnationIsAdopted() {
             bIs(NodeState.ALIVE);
             membership.suspect(suspect("b", 5, "c"));
             assertThat(rig.incarnation("b")).isEqualTo(5);
@@ -410,7 +410,7 @@ class MembershipTest {
         }
 
         @Test
-        void anUnknownOneStaysUnknown() {
+        void unknownNodeStaysUnknown() {
             membership.suspect(suspect("b", 1, "c"));
             assertThat(rig.table.get("b")).isNull();
             expectNothingHappened();
@@ -457,7 +457,7 @@ class MembershipTest {
         }
 
         @Test
-        void withoutTheirWordItHasTheFullTimeAndThatIsReported() {
+        void unconfirmedSuspicionRunsItsFullTimeAndIsReported() {
             for (String name : List.of("c", "d", "e")) {
                 membership.alive(alive(name, 1));
             }
@@ -470,7 +470,7 @@ class MembershipTest {
         }
 
         @Test
-        void everyNewVoiceIsPassedOnOnceAndNoMoreThanAreWaitedFor() {
+        void eachConfirmationIsPassedOnOnceUpToTheExpectedNumber() {
             for (String name : List.of("c", "d", "e", "f")) {
                 membership.alive(alive(name, 1));
             }
@@ -523,7 +523,7 @@ class MembershipTest {
         }
 
         @Test
-        void suspectedAtALaterIncarnationItHasAllItsTimeOnceMore() {
+        void suspicionOfALaterIncarnationRestartsTheTimeout() {
             List.of("c", "d", "e").forEach(name -> membership.alive(alive(name, 1)));
             bIs(NodeState.SUSPECT);
             membership.suspect(suspect("b", 1, "d"));
@@ -539,7 +539,7 @@ class MembershipTest {
         }
 
         @Test
-        void withoutRefinementALaterIncarnationConfirmsTheSuspicionThereIs() {
+        void withoutRefinementALaterIncarnationConfirmsTheExistingSuspicion() {
             rig = new Rig(settings -> settings.without(Refinement.LATER_SUSPICION_IS_NEW));
             List.of("b", "c", "d", "e").forEach(name -> rig.membership.alive(alive(name, 1)));
             rig.membership.suspect(suspect("b", 1, "c"));
@@ -551,7 +551,7 @@ class MembershipTest {
         }
 
         @Test
-        void whatWasSaidForAnEarlierIncarnationCountsNoMore() {
+        void confirmationsOfAnEarlierIncarnationNoLongerCount() {
             List.of("c", "d", "e").forEach(name -> membership.alive(alive(name, 1)));
             bIs(NodeState.SUSPECT);
             membership.suspect(suspect("b", 2, "e"));
@@ -566,7 +566,7 @@ class MembershipTest {
         }
 
         @Test
-        void anOldSuspicionIsNoConfirmation() {
+        void oldSuspicionIsNotAConfirmation() {
             for (String name : List.of("c", "d", "e")) {
                 membership.alive(alive(name, 1));
             }
@@ -605,7 +605,7 @@ class MembershipTest {
         }
 
         @Test
-        void itGetsTheTimeBackInWhichThisNodeStoodStill() {
+        void pauseOfThisNodeExtendsTheTimeout() {
             bIs(NodeState.SUSPECT);
             rig.virtualLoop.pause();
             rig.time.advance(Duration.ofSeconds(10));
@@ -678,7 +678,7 @@ class MembershipTest {
         }
 
         @Test
-        void anUnknownOneStaysUnknown() {
+        void unknownNodeStaysUnknown() {
             membership.dead(dead("b", 1, "c"));
             membership.dead(left("b", 1));
             assertThat(rig.table.get("b")).isNull();
@@ -699,7 +699,7 @@ class MembershipTest {
         }
 
         @Test
-        void theSuspicionOfItIsOver() {
+        void itsSuspicionEnds() {
             for (String name : List.of("c", "d", "e")) {
                 membership.alive(alive(name, 1));
             }
@@ -805,7 +805,7 @@ class MembershipTest {
         }
 
         @Test
-        void whatAccusesItLessComesTooLate() {
+        void olderAccusationsDoNotReplaceANewerOne() {
             bIs(NodeState.DEAD);
             membership.dead(dead("b", 4, "c"));
             membership.suspect(suspect("b", 2, "c"));
@@ -818,7 +818,7 @@ class MembershipTest {
         void theOldAccusationIsForgottenOnceItIsBack() {
             bIs(NodeState.LEFT);
             membership.suspect(suspect("b", 9, "c"));
-            membership.alive(alive("b", 1, ELSEWHERE)); // another node, which counts for itself
+            membership.alive(alive("b", 1, ELSEWHERE)); // another node, with its own incarnations
             membership.dead(dead("b", 1, "c"));
             membership.alive(alive("b", 2, ELSEWHERE));
             assertThat(rig.state("b")).isEqualTo(NodeState.ALIVE);
@@ -829,7 +829,7 @@ class MembershipTest {
     class WhenTheNodeItselfIsSpokenOf {
 
         @Test
-        void anEchoOfItsOwnAnnouncementIsNothing() {
+        void echoOfItsOwnAnnouncementIsIgnored() {
             membership.alive(alive("a", 1));
             assertThat(rig.incarnation("a")).isEqualTo(1);
             assertThat(rig.health.score()).isZero();
@@ -837,7 +837,7 @@ class MembershipTest {
         }
 
         @Test
-        void anOldAnnouncementIsNothing() {
+        void oldAnnouncementIsIgnored() {
             membership.suspect(suspect("a", 1, "b"));
             rig.forget();
             membership.alive(alive("a", 1, "old meta"));
@@ -896,7 +896,7 @@ class MembershipTest {
         }
 
         @Test
-        void oldAccusationsAreNothing() {
+        void oldAccusationsAreIgnored() {
             membership.suspect(suspect("a", 5, "b"));
             rig.forget();
             membership.suspect(suspect("a", 5, "b"));
@@ -907,7 +907,7 @@ class MembershipTest {
         }
 
         @Test
-        void itDefendsItselfAsTheGoNodeOfTheBehaviourVectors() {
+        void defendsItselfLikeGoInTheBehaviourVectors() {
             membership.suspect(suspect("a", 1, "b"));
             assertThat(rig.incarnation("a")).isEqualTo(2);
             membership.suspect(suspect("a", 1, "b"));
@@ -923,7 +923,7 @@ class MembershipTest {
         }
 
         @Test
-        void itSeesOthersAsTheGoNodeOfTheBehaviourVectors() {
+        void seesOthersLikeGoInTheBehaviourVectors() {
             bIs(NodeState.ALIVE);
             membership.suspect(suspect("b", 5, "c"));
             assertThat(rig.entry("b").snapshot().state()).isEqualTo(NodeState.SUSPECT);
@@ -1031,7 +1031,7 @@ class MembershipTest {
     class WhenTheNodeLeaves {
 
         @Test
-        void itSaysSoOfItself() {
+        void announcesItsOwnLeave() {
             membership.leave(() -> {});
             assertThat(membership.hasLeft()).isTrue();
             assertThat(rig.state("a")).isEqualTo(NodeState.LEFT);
@@ -1074,7 +1074,7 @@ class MembershipTest {
         }
 
         @Test
-        void itGoesOnToHearOfOthers() {
+        void keepsReceivingUpdatesAboutOthers() {
             membership.leave(() -> {});
             membership.alive(alive("b", 1));
             assertThat(rig.state("b")).isEqualTo(NodeState.ALIVE);
@@ -1105,7 +1105,7 @@ class MembershipTest {
         @EnumSource(
                 value = NodeState.class,
                 names = {"SUSPECT", "DEAD"})
-        void suspectAndDeadMakeUsSuspectOnOurOwnAccount(NodeState theirs) {
+        void suspectAndDeadStatesStartOurOwnSuspicion(NodeState theirs) {
             bIs(NodeState.ALIVE);
             merge(List.of(known("b", 1, theirs)));
             assertThat(rig.state("b")).isEqualTo(NodeState.SUSPECT);
@@ -1170,7 +1170,7 @@ class MembershipTest {
         }
 
         @Test
-        void aMissingPortIsOurs() {
+        void missingPortDefaultsToOurs() {
             merge(List.of(new Message.PushPullNode(
                     "b", Say.address("10.0.0.2", 0), Bytes.EMPTY, 1, NodeState.ALIVE, Say.VERSIONS)));
             assertThat(rig.entry("b").address).isEqualTo(addressOf("b"));
@@ -1195,7 +1195,7 @@ class MembershipTest {
         }
 
         @Test
-        void noAnnouncementDoesEither() {
+        void noAnnouncementDrivesANodeToItsLastIncarnation() {
             bIs(NodeState.ALIVE);
             membership.alive(alive("b", ABSURD, "forged"));
             assertThat(rig.incarnation("b")).isEqualTo(1);
@@ -1253,7 +1253,7 @@ class MembershipTest {
         }
 
         @Test
-        void aNameIsNotTakenOutOfThem() {
+        void nameCannotMoveOutsideTheAllowedNetworks() {
             bIs(NodeState.LEFT);
             membership.alive(alive("b", 2, ELSEWHERE));
             assertThat(rig.state("b")).isEqualTo(NodeState.LEFT);
@@ -1261,7 +1261,7 @@ class MembershipTest {
         }
 
         @Test
-        void aNameThatIsUsedOutsideIsNoConflict() {
+        void nameUsedOutsideIsNotAConflict() {
             bIs(NodeState.ALIVE);
             membership.alive(alive("b", 2, ELSEWHERE));
             assertThat(rig.application.conflicts).isEmpty();
@@ -1309,7 +1309,7 @@ class MembershipTest {
         }
 
         @Test
-        void thereIsRoomAgainWhenTheGoneAreForgotten() {
+        void forgettingDepartedNodesFreesRoom() {
             use(new Rig(settings -> settings.maxMembers(2)));
             bIs(NodeState.DEAD);
             rig.time.advance(Duration.ofSeconds(1));

@@ -38,7 +38,7 @@ class NewsTest {
 
     /** A tick alone takes 0.79 s in the median. */
     @Test
-    void tenPiecesInASecondDoNotWaitForEachOther() {
+    void tenUpdatesInASecondDoNotWaitForEachOther() {
         List<Long> toldAt = new ArrayList<>();
         for (int i = 0; i < 50; i++) {
             toldAt.add(cluster.time.nanoTime());

@@ -21,7 +21,7 @@ final class ObservedLoop implements EventLoop {
         return waiting;
     }
 
-    /** The running task takes so long, and the clock goes on while it does. */
+    /** Advances the clock as if the running task took this long. */
     void spend(Duration duration) {
         spentNanos += duration.toNanos();
     }

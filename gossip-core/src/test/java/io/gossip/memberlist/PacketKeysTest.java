@@ -27,7 +27,7 @@ class PacketKeysTest {
     private boolean renews;
 
     @Test
-    void keyThatNobodyHasSeenIsForgotten() {
+    void keyThatNoOtherNodeHasSeenIsForgotten() {
         PacketKeys keys = keys(ring, 1);
         assertThat(keys.greeting()).isEmpty();
         assertThat(ring.isEmpty()).isFalse();
@@ -71,7 +71,7 @@ class PacketKeysTest {
     }
 
     @Test
-    void configuredKeyEncryptsAndIsTold() {
+    void configuredKeyEncryptsAndIsShared() {
         Bytes configured = Say.text("cccccccccccccccc");
         ring.add(configured);
         PacketKeys keys = keys(ring, 1);

@@ -67,7 +67,7 @@ class PacketReceiverTest {
     }
 
     @Test
-    void theAckGoesWhereThePingSaysIfThatIsTheMemberItNamesAndOnlyThere() {
+    void ackGoesOnlyToTheReplyAddressIfItBelongsToTheNamedMember() {
         Peer c = rig.peer("c");
         b.tells(new Ping(42, "a", c.address, "c"));
         assertThat(c.heard(Ack.class)).containsExactly(new Ack(42, Bytes.EMPTY));
@@ -75,7 +75,7 @@ class PacketReceiverTest {
     }
 
     @Test
-    void theAckGoesBackWhereThePingCameFromIfItSaysNothing() {
+    void ackGoesToTheSourceIfThePingHasNoReplyAddress() {
         b.tells(new Ping(42, "a", null, ""));
         assertThat(b.heard(Ack.class)).containsExactly(new Ack(42, Bytes.EMPTY));
     }
@@ -88,7 +88,7 @@ class PacketReceiverTest {
         assertThat(b.heard(Ack.class)).hasSize(2);
     }
 
-    /** It has missed the refutation, and would hold this node for dead in the end. */
+    /** The accuser has missed the refutation, and would eventually declare this node dead. */
     @Test
     void accuserIsToldWhatThisNodeHasRefuted() {
         rig.membership.suspect(suspect("a", 1, "c"));
@@ -147,7 +147,7 @@ class PacketReceiverTest {
     }
 
     @Test
-    void gossipIsNoQuestion() {
+    void gossipIsNotTreatedAsAQuestion() {
         rig.peer("c");
         rig.membership.alive(alive("c", 2));
         rig.forget();
@@ -168,7 +168,7 @@ class PacketReceiverTest {
     }
 
     @Test
-    void whatFitsIntoNoPacketIsNotToldEither() {
+    void correctionTooLargeForAPacketIsNotSent() {
         Rig small = new Rig(settings -> settings.packetSize(512));
         Peer accuser = small.peer("b");
         small.membership.announce(Say.addressOf("a"), Say.noise(512, 1), () -> {});
@@ -179,7 +179,7 @@ class PacketReceiverTest {
     }
 
     @Test
-    void neitherStrangersNorNodesThatOnlyPassItOnAreToldSo() {
+    void strangersAndForwardersAreNotCorrected() {
         Peer x = rig.stranger("x");
         rig.membership.suspect(suspect("a", 1, "c"));
         rig.forget();
@@ -220,7 +220,7 @@ class PacketReceiverTest {
     }
 
     @Test
-    void whatItWasAccusedOfSinceItMustRefuteToo() {
+    void returningNodeMustAlsoRefuteLaterAccusations() {
         rig.membership.dead(left("b", 5));
         rig.membership.suspect(suspect("b", 7, "c"));
         b.tells(alive("b", 6));
@@ -238,7 +238,7 @@ class PacketReceiverTest {
     }
 
     @Test
-    void neitherAnotherOneOfItsNameNorThisNodeNorAMemberIsToldSo() {
+    void noObjectionIsSentToANamesakeAMemberOrThisNode() {
         Peer x = rig.stranger("x");
         rig.membership.dead(dead("b", 5, "c"));
         x.tells(alive("b", 1, x.address));
@@ -250,7 +250,7 @@ class PacketReceiverTest {
         assertThat(rig.transport.sent).isEmpty();
     }
 
-    /** What the dead said before may still be on its way; gossip tells them. */
+    /** Earlier messages of dead nodes may still be in transit; gossip informs these nodes. */
     @Test
     void theRecentlyDeadAreToldOnlyWhenTheyHaveJustStarted() {
         rig.membership.alive(alive("b", 2));
@@ -347,7 +347,7 @@ class PacketReceiverTest {
     }
 
     @Test
-    void whatIsReadableInAPacketIsHandledDespiteTheRest() {
+    void readablePartsOfADamagedPacketAreHandled() {
         // A compound of an unknown type and the minimal ping of the protocol reference, here for node "a".
         byte[] packet = HexFormat.of().parseHex("07020001001063" + "0082a44e6f6465a161a55365714e6f01");
         b.sendsRaw(rig.transport.localAddress(), ByteBuffer.wrap(packet));

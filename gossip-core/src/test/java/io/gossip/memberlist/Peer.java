@@ -24,7 +24,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Another node on the {@link Rig}'s network, without a will of its own: it says and answers what the test tells it to. */
+/** A scripted node on the {@link Rig}'s network: it only sends and answers as the test directs. */
 final class Peer {
 
     /** A message that reached this peer in a packet. */
@@ -50,7 +50,7 @@ final class Peer {
             connection.abort();
         }
 
-        /** Writes bytes behind those written before. */
+        /** Appends bytes to the stream. */
         void write(ByteBuffer bytes) {
             if (connection == null) {
                 throw new AssertionError("the stream is not open");
@@ -132,12 +132,12 @@ final class Peer {
         });
     }
 
-    /** Says on every request to help that the target did not answer. */
+    /** Answers every indirect ping with a nack. */
     Peer answersHelpRequestsWithNack() {
         return on(IndirectPing.class, request -> sends(replyAddress(request.source()), new Nack(request.sequence())));
     }
 
-    /** Says on every request to help that the target answered. */
+    /** Answers every indirect ping with an ack. */
     Peer answersHelpRequestsWithAck() {
         return on(
                 IndirectPing.class,
@@ -192,12 +192,12 @@ final class Peer {
                 .toList();
     }
 
-    /** Asks the node over a stream, and lets it happen. */
+    /** Sends the node a request over a stream, and lets the node handle it. */
     Dialogue asks(Message request) {
         return writes(rig.streams.sealRequest(request));
     }
 
-    /** Writes bytes to the node over a stream, and lets it happen. */
+    /** Writes bytes to the node over a stream, and lets the node handle them. */
     Dialogue writes(ByteBuffer bytes) {
         Dialogue dialogue = new Dialogue();
         StreamReader reader = rig.streams.responseReader();

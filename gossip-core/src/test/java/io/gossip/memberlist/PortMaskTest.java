@@ -31,7 +31,7 @@ class PortMaskTest {
     }
 
     @Test
-    void completesAnAnnouncementAndNothingElseOfIt() {
+    void completesOnlyThePortOfAnAnnouncement() {
         Alive incomplete = new Alive(3, "b", withoutPort, Say.text("meta"), Say.VERSIONS);
         PortMask mask = new PortMask(2, 7946);
         assertThat(mask.complete(incomplete))

@@ -52,7 +52,7 @@ class ProbeTest {
         return probe;
     }
 
-    /** Of a probe: those in front of news have the number 0. */
+    /** Only pings of probes count: those that precede gossip have the number 0. */
     private long lastPing() {
         List<Ping> pings = b.heard(Ping.class).stream()
                 .filter(ping -> ping.sequence() != 0)
@@ -64,7 +64,7 @@ class ProbeTest {
     class ThatIsAnswered {
 
         @Test
-        void asksOnceAndIsContent() {
+        void succeedsWithASinglePing() {
             b.answersPings();
             rig.health.adjust(3);
             probe();
@@ -154,7 +154,7 @@ class ProbeTest {
         }
 
         @Test
-        void hasANumberThatDoesNotFollowFromTheOneBefore() {
+        void usesAnUnpredictableSequenceNumber() {
             b.answersPings();
             for (int i = 0; i < 100; i++) {
                 probe();
@@ -284,7 +284,7 @@ class ProbeTest {
         }
 
         @Test
-        void isAsGoodAsSilenceForMemberlist() {
+        void countsAsSilenceWithoutTheRefinement() {
             use(new Rig(settings -> settings.without(Refinement.REFUSAL)));
             b.transport.close(() -> {});
             probe();
@@ -348,7 +348,7 @@ class ProbeTest {
 
         @ParameterizedTest(name = "of 3 helpers {0} say that there was no answer: health {1}")
         @CsvSource({"3, 0", "2, 1", "1, 2", "0, 3"})
-        void doubtsItselfForEveryHelperThatKeepsSilent(int nacks, int score) {
+        void eachSilentHelperWorsensLocalHealth(int nacks, int score) {
             List<Peer> helpers = rig.peers("c", "d", "e");
             helpers.subList(0, nacks).forEach(Peer::answersHelpRequestsWithNack);
             probe();
@@ -358,7 +358,7 @@ class ProbeTest {
         }
 
         @Test
-        void doubtsItselfIfNoMemberCouldHelp() {
+        void localHealthWorsensIfNoMemberCouldHelp() {
             probe();
             rig.advanceMillis(1000);
             assertThat(rig.health.score()).isEqualTo(1);
@@ -388,7 +388,7 @@ class ProbeTest {
         }
 
         @Test
-        void isContentWithMoreNacksThanExpected() {
+        void toleratesMoreNacksThanExpected() {
             Peer c = rig.peer("c").answersHelpRequestsWithNack().answersHelpRequestsWithNack();
             probe();
             rig.advanceMillis(1000);
@@ -415,7 +415,7 @@ class ProbeTest {
             assertThat(rig.health.score()).isEqualTo(2);
         }
 
-        /** A firewall that drops UDP does so for long. */
+        /** A firewall that drops UDP usually keeps doing so. */
         @Test
         void warnsOfClosedUdpOnceInTenMinutes() {
             b.answersStreams(request -> new Ack(((Ping) request).sequence(), Bytes.EMPTY));
@@ -518,7 +518,7 @@ class ProbeTest {
         }
 
         @Test
-        void isAsAnyOtherWhereThePacketWouldBeTooLong() {
+        void isAnOrdinaryProbeIfThePacketWouldBeTooLong() {
             String name = "b".repeat(230);
             rig = new Rig(settings ->
                     settings.packetSize(512).framing(FramingConfig.plain().withCompression(false)));
@@ -533,7 +533,7 @@ class ProbeTest {
         }
 
         @Test
-        void isAsAnyOtherWithoutTheBuddySystem() {
+        void isAnOrdinaryProbeWithoutTheBuddySystem() {
             use(new Rig(settings -> settings.buddySystem(false)));
             rig.membership.suspect(suspect("b", 1, "c"));
             probe();
@@ -575,7 +575,7 @@ class ProbeTest {
         }
 
         @Test
-        void doesNotHoldItAgainstTheOtherThatTheRequestsToHelpersCannotBeSent() {
+        void doesNotBlameTheTargetIfRequestsToHelpersCannotBeSent() {
             Peer c = rig.peer("c");
             probe();
             rig.advanceMillis(100);

@@ -57,7 +57,7 @@ class ReachabilityTest {
     }
 
     @Test
-    void oneThatIsReachedAsksNoMore() {
+    void reachableNodeStopsAsking() {
         reached = true;
         membership.suspect(suspect("a", 1, "b"));
         rig.advanceMillis(60_000);
@@ -66,7 +66,7 @@ class ReachabilityTest {
     }
 
     @Test
-    void oneThatIsNotReachedWithdrawsAndContradictsNoMore() {
+    void unreachableNodeWithdrawsAndStopsRefuting() {
         membership.suspect(suspect("a", 1, "b"));
         rig.advanceMillis(2_900);
         assertThat(membership.isWithdrawn()).isFalse();
@@ -79,7 +79,7 @@ class ReachabilityTest {
     }
 
     @Test
-    void oneThatIsPingedButAnswersLateStays() {
+    void nodeThatIsPingedButAnswersLateStays() {
         for (Peer other : others) {
             other.on(IndirectPing.class, asked -> other.tells(new Ping(1, "a", null, other.name)));
         }
@@ -90,7 +90,7 @@ class ReachabilityTest {
     }
 
     @Test
-    void oneThatLacksOnlyUdpIsNotAccusedAndStays() {
+    void nodeThatLacksOnlyUdpIsNotAccusedAndStays() {
         reachability.joined(rig.entry("b"));
         assertThat(exchanges).isEmpty();
         rig.table.changeState(rig.entry("c"), NodeState.LEFT, rig.time.nanoTime());
@@ -102,7 +102,7 @@ class ReachabilityTest {
     }
 
     @Test
-    void itComesBackAboveWhatWasSaidMeanwhileOnceItIsReached() {
+    void returnsAboveAllAccusedIncarnationsOnceItIsReachable() {
         membership.suspect(suspect("a", 1, "b"));
         rig.advanceMillis(60_000);
         membership.suspect(suspect("a", 7, "b"));

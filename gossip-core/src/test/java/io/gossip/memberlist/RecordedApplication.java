@@ -8,10 +8,10 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** An application that writes down what it is told. */
+/** An application that records all calls. */
 final class RecordedApplication implements NodeDelegate, EventDelegate, ConflictDelegate {
 
-    /** Something the membership told, and when. */
+    /** A membership event and its time. */
     record Event(long atNanos, String kind, Node node) {
 
         boolean is(String otherKind, String name) {
@@ -25,7 +25,7 @@ final class RecordedApplication implements NodeDelegate, EventDelegate, Conflict
     }
 
     final List<Event> events = new ArrayList<>();
-    /** {@code "b@3"}: what changed nothing but an incarnation; not among the events. */
+    /** Changes of only the incarnation, such as {@code "b@3"}; they are not listed as events. */
     final List<String> reannounced = new ArrayList<>();
 
     final List<String> conflicts = new ArrayList<>();
@@ -33,7 +33,7 @@ final class RecordedApplication implements NodeDelegate, EventDelegate, Conflict
     final List<String> remoteStates = new ArrayList<>();
     Bytes meta = Bytes.EMPTY;
 
-    /** What is thrown at the next message. */
+    /** Thrown when the next message arrives. */
     @Nullable
     WireException refusal;
 

@@ -7,7 +7,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 
-/** Writes down what a node reports. */
+/** Records the metrics of a node. */
 final class RecordedMetrics implements MemberlistMetrics {
 
     final List<WireException.Reason> rejected = new ArrayList<>();

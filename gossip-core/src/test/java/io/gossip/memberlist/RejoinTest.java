@@ -40,7 +40,7 @@ class RejoinTest {
 
     /** No node on the one side remembers one of the other side. */
     @Test
-    void aSideOfNothingButNewNodesFindsBackThroughTheSeeds() {
+    void sideWithOnlyNewNodesRejoinsThroughTheSeeds() {
         cluster = new TestCluster(1, name -> MemberlistConfig.lan(name).seeds(List.of("10.0.0.2", "10.0.0.3")));
         TestNode seed = cluster.start("seed", "10.0.0.2");
         TestNode old = cluster.start("old", "10.0.0.3");

@@ -115,7 +115,7 @@ class RejoinerTest {
     }
 
     @Test
-    void seedThatIsNoMemberIsTriedNowAndThenInAClusterToo() {
+    void seedOutsideTheClusterIsStillTriedOccasionally() {
         rig.peers("b", "c", "d", "e");
         start("10.0.0.9");
         rig.time.advance(Duration.ofMinutes(1));
@@ -203,7 +203,7 @@ class RejoinerTest {
 
     /** Both come from the network. */
     @Test
-    void neitherAStrangeNameNorAPortThatCannotBeIsFatal() {
+    void invalidNamesAndPortsAreNotFatal() {
         rig.peer("b");
         start();
         for (String name : List.of("/", "a/b", "é\n")) {
@@ -262,7 +262,7 @@ class RejoinerTest {
     }
 
     @Test
-    void saysOnceThatItHasJoinedHoweverManyAnswerAndAgainAfterItWasAlone() {
+    void logsOnceThatItHasJoinedAndAgainAfterBeingAlone() {
         List<Peer> seeds = List.of(cluster("b", "b", "c"), cluster("c", "b", "c"));
         start("10.0.0.2", "10.0.0.3");
         rig.time.advance(Duration.ofMinutes(3));
@@ -372,7 +372,7 @@ class RejoinerTest {
         return peer.socketAddress.getAddress().getHostAddress();
     }
 
-    /** Always chooses the longest wait, and else by chance. */
+    /** Always chooses the longest wait; all other choices are random. */
     private static RandomGenerator longest() {
         SplittableRandom chance = new SplittableRandom(3);
         return new RandomGenerator() {

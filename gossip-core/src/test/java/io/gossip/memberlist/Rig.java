@@ -26,10 +26,10 @@ import java.util.function.UnaryOperator;
 import java.util.random.RandomGenerator;
 
 /**
- * The rooms of one node, put together as {@link MemberlistNode} does it but open to the test, and nothing started.
+ * The parts of one node, wired as in {@link MemberlistNode}, but accessible to the test and not started.
  *
- * <p>The node is {@code "a"} at 10.0.0.1:7946, announced with incarnation 1 and with its announcement told already. The
- * network takes no time, and others on it are {@link Peer}s, which do what the test says.
+ * <p>The node is {@code "a"} at 10.0.0.1:7946 with incarnation 1, and its announcement has already been gossiped. The network has
+ * no latency, and the other nodes on it are scripted {@link Peer}s.
  */
 final class Rig {
 
@@ -191,7 +191,7 @@ final class Rig {
         return new Peer(this, name);
     }
 
-    /** A member of incarnation 1, with its announcement told already. */
+    /** A member with incarnation 1, whose announcement has already been gossiped. */
     Peer peer(String name) {
         Peer peer = stranger(name);
         membership.alive(Say.alive(name, 1));
@@ -220,7 +220,7 @@ final class Rig {
         return entry(name).incarnation;
     }
 
-    /** What waits to be gossiped about membership; each look counts as one transmission. */
+    /** The queued membership gossip; each call counts as one transmission. */
     List<Message> news() {
         List<Bytes> pieces = new ArrayList<>();
         news.take(pieces, 2, 1_000_000);

@@ -70,7 +70,7 @@ class RoundTripTest {
     }
 
     @Test
-    void anAckThatComesTooLateIsNothing() {
+    void lateAckIsIgnored() {
         b.on(Ping.class, ping -> rig.loop.schedule(600_000_000, () -> answers(b, ping.sequence())));
         ping();
         rig.advanceMillis(1000);

@@ -45,7 +45,7 @@ final class Say {
         return new Dead(incarnation, node, node);
     }
 
-    /** What a push/pull says of a node. */
+    /** A node's entry in a push/pull. */
     static PushPullNode known(String node, long incarnation, NodeState state) {
         return known(node, incarnation, state, VERSIONS);
     }
@@ -54,7 +54,7 @@ final class Say {
         return new PushPullNode(node, addressOf(node), Bytes.EMPTY, incarnation, state, versions);
     }
 
-    /** The home of a node with a name of one letter. */
+    /** The address of a node with a one-letter name. */
     static Address addressOf(String node) {
         return address("10.0.0." + (node.charAt(0) - 'a' + 1), 7946);
     }

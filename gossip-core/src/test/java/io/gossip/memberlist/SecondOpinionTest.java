@@ -42,7 +42,7 @@ class SecondOpinionTest {
     }
 
     @Test
-    void aSilentOneDoesNotPutItOff() {
+    void silentMemberDoesNotDelayTheVerdict() {
         rig.peer("c");
         rig.membership.suspect(suspect("b", 1, "d"));
         rig.advanceMillis(3999);
@@ -85,12 +85,12 @@ class SecondOpinionTest {
     }
 
     @Test
-    void aQuestionThatFitsIntoNoPacketIsNotAsked() {
+    void questionTooLargeForAPacketIsNotSent() {
         assertThat(questionsWithLongNames(false)).isZero();
     }
 
     @Test
-    void whatCountsIsHowLongItIsOnceCompressed() {
+    void sizeLimitAppliesAfterCompression() {
         assertThat(questionsWithLongNames(true)).isOne();
     }
 

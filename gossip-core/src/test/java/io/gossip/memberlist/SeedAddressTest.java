@@ -37,7 +37,7 @@ class SeedAddressTest {
     }
 
     @Test
-    void overlooksBlanksAroundIt() {
+    void ignoresSurroundingWhitespace() {
         assertThat(SeedAddress.parse(" 10.0.0.7:7946\n", 1)).isEqualTo(new SeedAddress(null, "10.0.0.7", 7946));
     }
 
@@ -82,7 +82,7 @@ class SeedAddressTest {
                 "10.0.0.0/8",
                 "http://host:80"
             })
-    void refusesWhatIsNoAddress(String text) {
+    void rejectsMalformedAddresses(String text) {
         assertThatThrownBy(() -> SeedAddress.parse(text, 7946))
                 .isInstanceOf(ConfigurationException.class)
                 .hasMessageContaining("seeds")
@@ -102,7 +102,7 @@ class SeedAddressTest {
         "10.0.0.7, false",
         "[2001:db8::1]:80, false"
     })
-    void knowsWhatIsOnThisMachine(String text, boolean loopback) {
+    void recognisesLocalAddresses(String text, boolean loopback) {
         assertThat(SeedAddress.parse(text, 7946).isLoopback()).isEqualTo(loopback);
     }
 

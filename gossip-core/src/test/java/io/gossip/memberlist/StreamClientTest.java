@@ -205,7 +205,7 @@ class StreamClientTest {
     }
 
     @Test
-    void anAnswerInPiecesIsAnAnswer() {
+    void acceptsAnAnswerInPieces() {
         rig.net.setSegmentSize(1);
         b.answersStreams(request -> ANSWER);
         ask();

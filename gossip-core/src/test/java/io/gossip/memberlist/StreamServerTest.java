@@ -30,7 +30,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class StreamServerTest {
 
-    /** A stream whose peer takes nothing. */
+    /** A stream whose peer reads nothing. */
     private static final class SlowConnection implements Connection {
         private final InetSocketAddress remote;
         boolean aborted;
@@ -125,7 +125,7 @@ class StreamServerTest {
     }
 
     @Test
-    void aPingForAnotherNodeIsNot() {
+    void pingForAnotherNodeIsNotAnswered() {
         expectSilentEnd(b.asks(new Ping(42, "c", b.address, "b")));
     }
 
@@ -176,19 +176,19 @@ class StreamServerTest {
     }
 
     @Test
-    void anEmptyUserMessageDoesNot() {
+    void emptyUserMessageIsNotDelivered() {
         expectSilentEnd(b.asks(new User(Bytes.EMPTY)));
         assertThat(rig.application.messages).isEmpty();
     }
 
     @ParameterizedTest(name = "type {0}")
     @ValueSource(ints = {1, 2, 3, 4, 5, 7, 11, 12, 13, 14, 99, 255})
-    void whateverIsNoRequestIsNotAnswered(int type) {
+    void onlyRequestsAreAnswered(int type) {
         expectSilentEnd(b.writes(ByteBuffer.wrap(new byte[] {(byte) type, (byte) 0x80, 0, 0, 0, 0})));
     }
 
     @Test
-    void aWellFormedAckIsNoRequest() {
+    void wellFormedAckIsNotARequest() {
         expectSilentEnd(b.writes(rig.streams.sealResponse(new Ack(1, Bytes.EMPTY))));
     }
 
@@ -200,7 +200,7 @@ class StreamServerTest {
     }
 
     @Test
-    void anUnknownCompressionIsToldToTheOtherSide() {
+    void unknownCompressionIsReportedToThePeer() {
         Peer.Dialogue dialogue = b.writes(ByteBuffer.wrap(HexFormat.of().parseHex("0982a4416c676f01a3427566a0")));
         assertThat(dialogue.answers).singleElement().isInstanceOf(ErrorResponse.class);
         assertThat(((ErrorResponse) dialogue.answers.get(0)).error()).isNotEmpty();
@@ -209,13 +209,13 @@ class StreamServerTest {
     }
 
     @Test
-    void aCompressedNothingIsToldToTheOtherSide() {
+    void emptyCompressedMessageIsReportedToThePeer() {
         Peer.Dialogue dialogue = b.writes(ByteBuffer.wrap(HexFormat.of().parseHex("0982a4416c676f00a3427566a3000302")));
         assertThat(dialogue.answers).containsExactly(new ErrorResponse("decompressed message is empty"));
     }
 
     @Test
-    void anEncryptedRequestToAPlainNodeIsToldToTheOtherSide() {
+    void encryptedRequestToAPlainNodeIsReportedToThePeer() {
         byte[] bytes = HexFormat.of()
                 .parseHex("0a0000002e01000102030405060708090a0bfdbd605371105e948617a249a5eafe4201"
                         + "a39fa69714991aa84673c4057576c85c");
@@ -225,7 +225,7 @@ class StreamServerTest {
     }
 
     @Test
-    void aPlainRequestToAnEncryptingNodeIsToldInItsOwnEncryption() {
+    void plainRequestToAnEncryptingNodeGetsAnEncryptedError() {
         use("", true);
         Peer.Dialogue dialogue = b.writes(ByteBuffer.wrap(HexFormat.of().parseHex("0082a44e6f6465a161a55365714e6f01")));
         assertThat(dialogue.answers).singleElement().isInstanceOf(ErrorResponse.class);
@@ -242,13 +242,13 @@ class StreamServerTest {
     }
 
     @Test
-    void aRequestInPiecesIsARequest() {
+    void acceptsARequestInPieces() {
         rig.net.setSegmentSize(1);
         assertThat(b.asks(new Ping(42, "a", b.address, "b")).answers).hasSize(1);
     }
 
     @Test
-    void whatFollowsARequestIsIgnored() {
+    void bytesAfterARequestAreIgnored() {
         ByteBuffer ping = rig.streams.sealRequest(new Ping(42, "a", b.address, "b"));
         ByteBuffer twice = ByteBuffer.allocate(2 * ping.remaining());
         twice.put(ping.duplicate()).put(ping.duplicate()).flip();
@@ -256,7 +256,7 @@ class StreamServerTest {
     }
 
     @Test
-    void halfARequestIsNothing() {
+    void incompleteRequestIsIgnored() {
         ByteBuffer ping = rig.streams.sealRequest(new Ping(42, "a", b.address, "b"));
         ping.limit(ping.limit() - 3);
         Peer.Dialogue dialogue = b.writes(ping);
@@ -267,7 +267,7 @@ class StreamServerTest {
     }
 
     @Test
-    void aRequestThatDripsIsCutOffWhenItsTimeIsOverHoweverBusyItIs() {
+    void tricklingRequestIsCutOffAtItsTimeout() {
         ByteBuffer ping = rig.streams.sealRequest(new Ping(42, "a", b.address, "b"));
         Peer.Dialogue dialogue = b.writes(ping.slice(0, 1));
         for (int second = 1; second <= 9; second++) {
@@ -293,7 +293,7 @@ class StreamServerTest {
     }
 
     @Test
-    void anAnswerThatIsNotTakenIsGivenUp() {
+    void unreadAnswerIsAbandoned() {
         SlowConnection slow = new SlowConnection(b.socketAddress);
         ConnectionHandler session = rig.streamServer.accept(slow);
         rig.advanceMillis(9000);
@@ -313,7 +313,7 @@ class StreamServerTest {
     }
 
     @Test
-    void onlySoManyPushPullsAreAnsweredAtATime() {
+    void limitsConcurrentPushPulls() {
         // Inside compression, the type of a message is unknown until all of it has arrived.
         FramingConfig bare =
                 new FramingConfig("", false, false, new Keyring(), true, true, 1, false, WireLimits.DEFAULTS);
@@ -352,7 +352,7 @@ class StreamServerTest {
     }
 
     @Test
-    void onlySoManyStreamsOfOneSourceAreAcceptedInATime() {
+    void limitsTheRateOfStreamsPerSource() {
         rig = new Rig(settings -> settings.packetsPerSecondPerSource(100));
         b = rig.stranger("b");
         Peer c = rig.stranger("c");

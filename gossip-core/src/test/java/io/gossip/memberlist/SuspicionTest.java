@@ -91,14 +91,14 @@ class SuspicionTest {
     }
 
     @Test
-    void moreConfirmationsThanExpectedAreNoNews() {
+    void surplusConfirmationsAreNotNews() {
         Suspicion suspicion = suspicion(1, 4, 24);
         assertThat(suspicion.confirm("b")).isTrue();
         assertThat(suspicion.confirm("c")).isFalse();
     }
 
     @Test
-    void withoutAnybodyToConfirmTheTimeIsShortAndNothingIsNews() {
+    void withoutPossibleConfirmersTheTimeoutIsShortAndConfirmationsAreIgnored() {
         Suspicion suspicion = suspicion(0, 4, 24);
         assertThat(suspicion.confirm("b")).isFalse();
         assertThat(suspicion.lacksConfirmations()).isFalse();
@@ -144,7 +144,7 @@ class SuspicionTest {
     }
 
     @Test
-    void timeInWhichThisNodeCouldNotHearIsGivenBack() {
+    void pauseOfThisNodeExtendsTheTimeout() {
         Suspicion suspicion = suspicion(0, 4, 24);
         loop.pause();
         time.advance(SECOND.plusSeconds(10));
@@ -156,9 +156,9 @@ class SuspicionTest {
         assertThat(expiredAtMillis).containsExactly(14_000L);
     }
 
-    /** A node that wakes up reads what has piled up before it gives time back. */
+    /** After a pause, a node reads its queued input before it extends the timeout. */
     @Test
-    void noneIsGivenBackFromBeforeTheSuspicion() {
+    void pauseBeforeTheSuspicionDoesNotExtendIt() {
         Suspicion suspicion = suspicion(0, 4, 24);
         time.advance(SECOND);
         suspicion.extend(Duration.ofSeconds(10).toNanos());

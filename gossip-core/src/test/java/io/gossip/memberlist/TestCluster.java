@@ -67,7 +67,7 @@ final class TestCluster {
         return node;
     }
 
-    /** Starts so many nodes, lets them join through the first at once, and waits until they all know each other. */
+    /** Starts this many nodes, joins them all through the first, and waits until they know each other. */
     List<TestNode> form(int size) {
         List<TestNode> nodes = new ArrayList<>();
         for (int i = 0; i < size; i++) {
@@ -84,12 +84,12 @@ final class TestCluster {
 
     /** Whether every running node sees exactly the running nodes, all alive. */
     boolean converged() {
-        Map<String, NodeState> everybody = new TreeMap<>();
+        Map<String, NodeState> expected = new TreeMap<>();
         for (TestNode node : running) {
-            everybody.put(node.name, NodeState.ALIVE);
+            expected.put(node.name, NodeState.ALIVE);
         }
         for (TestNode node : running) {
-            if (node.node.aliveCount() != everybody.size() || !node.view().equals(everybody)) {
+            if (node.node.aliveCount() != expected.size() || !node.view().equals(expected)) {
                 return false;
             }
         }

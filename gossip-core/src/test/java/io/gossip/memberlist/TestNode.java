@@ -11,7 +11,7 @@ import java.util.SplittableRandom;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** A whole {@link MemberlistNode} in a {@link TestCluster}, with an application that writes down what it is told. */
+/** A complete {@link MemberlistNode} in a {@link TestCluster}, with an application that records all calls. */
 final class TestNode {
 
     final String name;
@@ -86,7 +86,7 @@ final class TestNode {
         cluster.running.remove(this);
     }
 
-    /** The process stands still, and goes on after a while. */
+    /** Pauses the process for a while. */
     void pause() {
         transport.eventLoop().pause();
     }

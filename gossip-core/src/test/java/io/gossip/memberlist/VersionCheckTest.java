@@ -35,7 +35,7 @@ class VersionCheckTest {
 
     @ParameterizedTest(name = "speaking {0} where 2 to 4 is understood: compatible {1}")
     @CsvSource({"1, false", "2, true", "4, true", "5, false"})
-    void whatARemoteNodeSpeaksMustBeUnderstoodHere(int speaks, boolean compatible) {
+    void remoteVersionsMustBeSupportedLocally(int speaks, boolean compatible) {
         local("a", new Versions(2, 4, 3, 0, 0, 0), NodeState.ALIVE);
         remote("b", new Versions(1, 5, speaks, 0, 0, 0), NodeState.ALIVE);
         assertThat(check() == null).isEqualTo(compatible);
@@ -43,7 +43,7 @@ class VersionCheckTest {
 
     @ParameterizedTest(name = "speaking {0} where 2 to 4 is understood: compatible {1}")
     @CsvSource({"1, false", "2, true", "4, true", "5, false"})
-    void whatALocalNodeSpeaksMustBeUnderstoodThere(int speaks, boolean compatible) {
+    void localVersionsMustBeSupportedRemotely(int speaks, boolean compatible) {
         local("a", new Versions(1, 5, speaks, 0, 0, 0), NodeState.ALIVE);
         remote("b", new Versions(2, 4, 3, 0, 0, 0), NodeState.ALIVE);
         assertThat(check() == null).isEqualTo(compatible);
@@ -92,7 +92,7 @@ class VersionCheckTest {
     }
 
     @Test
-    void namesTheNodeAndWhatIsUnderstood() {
+    void namesTheNodeAndTheSupportedVersions() {
         local("a", new Versions(2, 4, 3, 3, 5, 4), NodeState.ALIVE);
         remote("b", new Versions(1, 5, 5, 1, 9, 4), NodeState.ALIVE);
         assertThat(check())

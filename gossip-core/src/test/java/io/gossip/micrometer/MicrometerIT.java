@@ -57,7 +57,7 @@ class MicrometerIT {
     }
 
     @Test
-    void ofANodeThatNeverCameToBeCanBeRemoved() {
+    void metersOfANodeThatFailedToStartCanBeRemoved() {
         try (GossipNode first = local("n1").start()) {
             MicrometerMetrics metrics = new MicrometerMetrics(registry, TAGS);
             GossipBuilder second = local("n2")

@@ -43,7 +43,7 @@ class MicrometerMetricsTest {
     }
 
     @Test
-    void countsWhatHappens() {
+    void countsEvents() {
         metrics.streamAccepted();
         metrics.streamConnected();
         metrics.streamConnected();
@@ -122,7 +122,7 @@ class MicrometerMetricsTest {
     }
 
     @Test
-    void timesWhatTakesTime() {
+    void recordsDurations() {
         metrics.probeEnded(1_000_000);
         metrics.gossipEnded(2_000_000);
         metrics.pushPullEnded(3_000_000);
@@ -166,7 +166,7 @@ class MicrometerMetricsTest {
         metrics.closed();
         assertThat(registry.getMeters()).isEmpty();
         metrics.closed();
-        metrics.packetSent(1); // what comes late goes nowhere
+        metrics.packetSent(1); // late reports are dropped
         MicrometerMetrics successor = new MicrometerMetrics(registry, Tags.of("cluster", "blue"));
         assertThat(count("gossip.messages.accepted", "type", "alive")).isZero();
         successor.healthScore(2);

@@ -12,14 +12,14 @@ import org.junit.jupiter.api.Test;
 
 class BacklogTest {
 
-    private record Event(String who, String what) {}
+    private record Event(String subject, String what) {}
 
-    /** Ups and downs of a subject cancel out, unless something else was told of it. */
+    /** Ups and downs of a subject cancel out, unless it has other events as well. */
     private static final class Chronicle implements Backlog.Sums<Event, String> {
 
         @Override
         public String subject(Event event) {
-            return event.who;
+            return event.subject;
         }
 
         @Override
@@ -32,14 +32,14 @@ class BacklogTest {
             if (known == null && next.what.equals("down")) {
                 return null;
             }
-            return sum == null ? next : new Event(next.who, sum.what + "," + next.what);
+            return sum == null ? next : new Event(next.subject, sum.what + "," + next.what);
         }
     }
 
     private final Queue<Runnable> way = new ArrayDeque<>();
     private final List<String> told = new ArrayList<>();
     private final Backlog<Event, String> backlog =
-            new Backlog<>(() -> 0, 2, new Chronicle(), event -> told.add(event.who + " " + event.what));
+            new Backlog<>(() -> 0, 2, new Chronicle(), event -> told.add(event.subject + " " + event.what));
 
     @Test
     void fastListenerReceivesEachEvent() {
@@ -51,7 +51,7 @@ class BacklogTest {
     }
 
     @Test
-    void whatHappensToOneBeyondTheNumberIsToldAsOne() {
+    void eventsAboveTheLimitAreMergedPerSubject() {
         add("a", "1");
         add("a", "2");
         assertThat(add("a", "3")).isTrue();
@@ -63,7 +63,7 @@ class BacklogTest {
     }
 
     @Test
-    void whatComesToNothingIsNotTold() {
+    void eventsThatCancelOutAreNotDelivered() {
         add("a", "1");
         add("a", "2");
         add("b", "up");
@@ -74,7 +74,7 @@ class BacklogTest {
     }
 
     @Test
-    void whatCameToNothingIsAsIfItHadNotHappened() {
+    void eventsThatCancelledOutDoNotAffectLaterOnes() {
         add("a", "1");
         add("a", "2");
         add("b", "up");
@@ -91,7 +91,7 @@ class BacklogTest {
     }
 
     @Test
-    void whatIsToldMeanwhileStandsBehindWhatWaitsAlready() {
+    void newEventsQueueBehindWaitingOnes() {
         add("a", "1");
         add("a", "2");
         add("a", "3");
@@ -114,7 +114,7 @@ class BacklogTest {
     }
 
     @Test
-    void howeverLongItHangsNoMoreWaitsThanThereAreSubjects() {
+    void backlogIsBoundedByTheNumberOfSubjects() {
         for (int i = 0; i < 100_000; i++) {
             add("n" + i % 50, "x".repeat(i % 2));
         }
@@ -128,7 +128,7 @@ class BacklogTest {
     }
 
     @Test
-    void itIsSaidOnceInAWhile() {
+    void loggingIsRateLimited() {
         try (RecordedLog log = new RecordedLog()) {
             for (int i = 0; i < 50; i++) {
                 add("a", "" + i);
@@ -140,8 +140,8 @@ class BacklogTest {
         }
     }
 
-    private boolean add(String who, String what) {
-        return backlog.add(new Event(who, what), way::add);
+    private boolean add(String subject, String what) {
+        return backlog.add(new Event(subject, what), way::add);
     }
 
     private void tellAll() {

@@ -66,7 +66,7 @@ class ExecutorEventLoopTest {
     }
 
     @Test
-    void handlesWhatWasHandedOverDuringAPauseBeforeOverdueTimers() throws Exception {
+    void handlesTasksSubmittedDuringAPauseBeforeOverdueTimers() throws Exception {
         CountDownLatch paused = new CountDownLatch(1);
         CountDownLatch wakeUp = new CountDownLatch(1);
         long[] late = new long[1];

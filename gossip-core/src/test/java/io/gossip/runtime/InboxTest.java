@@ -17,7 +17,7 @@ class InboxTest {
     private final List<String> done = new ArrayList<>();
 
     @Test
-    void closingWaitsForNoLoopThatDoesNothing() {
+    void closingDoesNotWaitForAStuckLoop() {
         Inbox inbox = inboxOf(blocked);
         inbox.shutdownAndWait();
         inbox.closeAndWait(Duration.ofNanos(1), Runnable::run);
@@ -34,7 +34,7 @@ class InboxTest {
     }
 
     @Test
-    void whatTakesTooLongOnALoopThatWorksIsCutShort() {
+    void slowOperationOnAWorkingLoopIsCutShort() {
         VirtualTime time = new VirtualTime();
         EventLoop loop = time.eventLoop();
         Inbox inbox = new Inbox(loop, outboxOf(loop), this::shutdown);

@@ -22,7 +22,7 @@ class LoopFailuresTest {
     }
 
     @Test
-    void anErrorIsFatalAlsoIfItCannotBeLogged() {
+    void errorIsFatalEvenIfItCannotBeLogged() {
         Error untellable = new NoClassDefFoundError() {
             @Override
             public String getMessage() {
@@ -34,7 +34,7 @@ class LoopFailuresTest {
     }
 
     @Test
-    void exceptionsNowAndThenAreSurvived() {
+    void occasionalExceptionsAreTolerated() {
         for (int i = 0; i < 5 * LoopFailures.TOO_MANY; i++) {
             failures.add("task", exception());
             time.advance(LoopFailures.INTERVAL.dividedBy(5));
@@ -43,7 +43,7 @@ class LoopFailuresTest {
     }
 
     @Test
-    void exceptionsAllTheTimeAreNot() {
+    void frequentExceptionsAreFatal() {
         time.advance(Duration.ofHours(1));
         for (int i = 1; i < LoopFailures.TOO_MANY; i++) {
             failures.add("task", exception());
@@ -56,7 +56,7 @@ class LoopFailuresTest {
     }
 
     @Test
-    void theMinuteBeginsWhereverTenAreClosest() {
+    void countsExceptionsInASlidingWindow() {
         failures.add("task", exception());
         time.advance(LoopFailures.INTERVAL.minusSeconds(1));
         for (int i = 2; i < LoopFailures.TOO_MANY; i++) {

@@ -47,7 +47,7 @@ class OrderedDispatcherTest {
     }
 
     @Test
-    void aTaskThatThrowsHarmsNoOther() {
+    void taskThatThrowsDoesNotAffectOthers() {
         dispatcher.dispatch(() -> {
             throw new IllegalStateException("expected in this test");
         });
@@ -68,7 +68,7 @@ class OrderedDispatcherTest {
     }
 
     @Test
-    void closingLetsRunWhatWaitsAndDropsWhatComesLater() {
+    void closingRunsWaitingTasksAndDropsLaterOnes() {
         dispatcher.dispatch(() -> ran.add(1));
         dispatcher.close();
         dispatcher.close();

@@ -17,7 +17,7 @@ class TimerQueueTest {
 
     private static final long MS = 1_000_000L;
 
-    /** A loop by hand: the test says what time it is, when it wakes up, and what comes in during each round. */
+    /** A manual loop: the test sets the time, the wake-ups and the input of each round. */
     private final class Loop implements TimerQueue.Driver {
         long now = Long.MAX_VALUE - 50 * MS; // overflows soon, as nanoTime may
         int armed;
@@ -73,7 +73,7 @@ class TimerQueueTest {
             }
         }
 
-        /** The loop goes through its inputs, finding so many. */
+        /** The loop polls its inputs and finds this many. */
         void round(int inputs) {
             for (int i = 0; i < inputs; i++) {
                 timers.inputHandled();
@@ -139,7 +139,7 @@ class TimerQueueTest {
     }
 
     @Test
-    void timersWithoutDelayLetTheLoopBreatheInBetween() {
+    void timersWithoutDelayYieldToTheLoop() {
         timers.schedule(0, () -> {
             ran.add("first");
             schedule(0, "second");
@@ -152,7 +152,7 @@ class TimerQueueTest {
     }
 
     @Test
-    void negativeAndEndlessDelaysAreTakenForWhatTheyMean() {
+    void handlesNegativeAndInfiniteDelays() {
         timers.schedule(Long.MAX_VALUE, () -> ran.add("never"));
         timers.schedule(Long.MIN_VALUE, () -> ran.add("now"));
         loop.pass(0);
@@ -160,7 +160,7 @@ class TimerQueueTest {
     }
 
     @Test
-    void aTimerThatThrowsHarmsNoOther() {
+    void timerThatThrowsDoesNotAffectOthers() {
         timers.schedule(0, () -> {
             throw new IllegalStateException("boom");
         });
@@ -183,7 +183,7 @@ class TimerQueueTest {
     }
 
     @Test
-    void aLittleLatenessIsNoStall() {
+    void slightLatenessIsNotAStall() {
         timers.onStall(late -> ran.add("stall"));
         schedule(10, "timer");
         loop.pass(109 * MS);
@@ -220,7 +220,7 @@ class TimerQueueTest {
     }
 
     @Test
-    void aPauseIsNoticedEvenIfWhatCameInFirstHasCancelledAllThatWasOverdue() {
+    void pauseIsNoticedEvenIfInputHasCancelledAllOverdueTimers() {
         timers.onStall(late -> ran.add("stalled " + late / MS));
         Timer ackTimeout = schedule(10, "no ack");
         loop.now += 510 * MS;

@@ -78,7 +78,7 @@ public final class Hosts implements AutoCloseable {
         run(command);
     }
 
-    /** Gives a host an address, and a way to everywhere else through it. */
+    /** Gives a host an address and a default route. */
     public void address(String host, String address) {
         ip(host, "addr add " + address + "/24 dev eth0");
         ip(host, "route add default dev eth0");
@@ -185,7 +185,7 @@ public final class Hosts implements AutoCloseable {
             return members;
         }
 
-        /** Ends it without a word to the others. */
+        /** Ends the node without notifying the others. */
         public void kill() {
             try {
                 process.destroyForcibly().waitFor(10, TimeUnit.SECONDS);

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.slf4j.LoggerFactory;
 
-/** All that our code logs, down to the last detail, and nothing on the console meanwhile. */
+/** Records this project's log at all levels, and keeps it off the console. */
 public final class RecordedLog implements AutoCloseable {
 
     private final Logger logger = (Logger) LoggerFactory.getLogger("io.gossip");
@@ -30,7 +30,7 @@ public final class RecordedLog implements AutoCloseable {
         logger.setLevel(Level.TRACE);
     }
 
-    /** The messages of one class, without what goes with them. */
+    /** The message texts of one class. */
     public List<String> messagesOf(String simpleName) {
         return events.stream()
                 .filter(event -> event.getLoggerName().endsWith("." + simpleName))

@@ -1,4 +1,4 @@
-/** What tests of several packages share; the virtual world they run in is {@code io.gossip.virtual}. */
+/** Helpers for tests of several packages; their virtual environment is {@code io.gossip.virtual}. */
 @NullMarked
 package io.gossip.testing;
 

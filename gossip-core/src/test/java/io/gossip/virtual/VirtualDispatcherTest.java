@@ -17,7 +17,7 @@ class VirtualDispatcherTest {
     private final List<String> ran = new ArrayList<>();
 
     @Test
-    void runsItsTasksInOrderAndNotBeforeTheCallerIsThrough() {
+    void runsTasksInOrderAfterTheCallerHasFinished() {
         dispatcher.dispatch(task("a"));
         dispatcher.dispatch(task("b"));
         assertThat(ran).isEmpty();
@@ -26,7 +26,7 @@ class VirtualDispatcherTest {
     }
 
     @Test
-    void runsThemOnNoLoop() {
+    void runsTasksOutsideEventLoops() {
         VirtualEventLoop loop = time.eventLoop();
         loop.run(() -> dispatcher.dispatch(() -> ran.add("on the loop: " + loop.inEventLoop())));
         time.runUntilIdle();
@@ -34,7 +34,7 @@ class VirtualDispatcherTest {
     }
 
     @Test
-    void whatPilesUpWhileItIsBlockedRunsAfterTheLastBlock() {
+    void queuedTasksRunAfterTheLastBlockEnds() {
         dispatcher.block();
         dispatcher.block();
         dispatcher.dispatch(task("a"));
@@ -75,7 +75,7 @@ class VirtualDispatcherTest {
     }
 
     @Test
-    void whatOneThrowsIsCollectedAndTheNextOneRuns() {
+    void exceptionIsCollectedAndTheNextTaskRuns() {
         dispatcher.dispatch(() -> {
             throw new IllegalStateException("a bug");
         });

@@ -54,7 +54,7 @@ class VirtualNetworkTest {
     }
 
     @Test
-    void showsWhatIsReadWhenItIsRead() {
+    void reportsPacketsWhenTheyAreRead() {
         b.start(new Recorder("b"));
         net.onReceipt(packet -> seen.add(packet.to() + " reads"));
         b.blockIo();
@@ -67,7 +67,7 @@ class VirtualNetworkTest {
     }
 
     @Test
-    void showsWhatIsSentOverStreamsAsAWhole() {
+    void reportsEachStreamWriteAsAWhole() {
         b.start(new Recorder("b"));
         net.setSegmentSize(3);
         net.onStream(piece -> seen.add(piece.from() + " sends " + piece.bytes().length + " bytes to " + piece.to()));
@@ -82,7 +82,7 @@ class VirtualNetworkTest {
     }
 
     @Test
-    void tellsWhenAllThatIsUnderWayHasArrived() {
+    void knowsWhenAllDataInTransitHasArrived() {
         net.setLatency(Duration.ofMillis(5));
         a.send(b.localAddress(), text("first"), new Ignoring());
         net.setLatency(Duration.ofMillis(1));
@@ -193,7 +193,7 @@ class VirtualNetworkTest {
     }
 
     @Test
-    void tellsWhatTasksThrow() {
+    void reportsExceptionsOfTasks() {
         a.eventLoop().execute(() -> {
             throw new IllegalStateException("boom");
         });
@@ -243,7 +243,7 @@ class VirtualNetworkTest {
     }
 
     @Test
-    void whoseInputAndOutputIsBlockedSendsFirstWhenItIsReleasedAndThenReads() {
+    void unblockedHostSendsBeforeItReads() {
         a.start(new Recorder("a"));
         b.start(new Recorder("b"));
         net.setLatency(Duration.ofMillis(5));
@@ -261,7 +261,7 @@ class VirtualNetworkTest {
     }
 
     @Test
-    void whatIsNotReadBeforeInputIsBlockedAgainWaitsOnInItsOrder() {
+    void unreadInputKeepsItsOrderWhenBlockedAgain() {
         a.start(new Recorder("a"));
         a.eventLoop().inputCost(Duration.ofMillis(1).toNanos());
         a.blockIo();
@@ -287,7 +287,7 @@ class VirtualNetworkTest {
     }
 
     @Test
-    void tellsForHowLongSomethingCouldNotRun() {
+    void reportsHowLongWorkWasDelayed() {
         VirtualEventLoop loop = b.eventLoop();
         b.start(new Recorder("b"));
         loop.schedule(Duration.ofMillis(3).toNanos(), () -> seen.add("timer"));
@@ -308,7 +308,7 @@ class VirtualNetworkTest {
     }
 
     @Test
-    void tellsForHowLongNothingCouldBeSent() {
+    void reportsHowLongSendingWasBlocked() {
         a.blockIo();
         a.blockIo();
         time.advance(Duration.ofMillis(3));
@@ -322,7 +322,7 @@ class VirtualNetworkTest {
     }
 
     @Test
-    void acceptsOnlySoManyStreams() {
+    void limitsTheNumberOfAcceptedStreams() {
         VirtualTransport c = net.bind("10.0.0.3", 7946);
         b.start(new Recorder("b"));
         b.inboundStreams(2, 1);

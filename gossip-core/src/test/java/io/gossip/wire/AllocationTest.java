@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Memory is spent on bytes that came, never on lengths that were claimed. */
+/** Memory is allocated for received bytes, never for claimed lengths. */
 class AllocationTest {
 
     private static final PacketFraming.Sink IGNORE = new PacketFraming.Sink() {

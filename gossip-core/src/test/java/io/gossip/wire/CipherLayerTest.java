@@ -43,7 +43,7 @@ class CipherLayerTest {
     }
 
     @Test
-    void saysHowLongAMessageBecomes() {
+    void predictsTheEncryptedLength() {
         CipherLayer version1 = layer("", keyring(KEY), 1, false);
         CipherLayer version0 = layer("", keyring(KEY), 0, true);
         SplittableRandom random = new SplittableRandom(5);
@@ -82,7 +82,7 @@ class CipherLayerTest {
     }
 
     @Test
-    void refusesWhatWasMadeWithAnotherKeyOrLabelOrPrefix() {
+    void rejectsADifferentKeyLabelOrPrefix() {
         Bytes sealed = seal(layer("blue", keyring(KEY), 1, false), hex(MINIMAL_PING_HEX));
         assertRejected(Reason.ENCRYPTION, () -> open(layer("blue", keyring(OTHER_KEY), 1, false), sealed));
         assertRejected(Reason.ENCRYPTION, () -> open(layer("red", keyring(KEY), 1, false), sealed));
@@ -167,7 +167,7 @@ class CipherLayerTest {
         "00000000000000000000000000000202, 0000000000000000000000000000",
         "10101010101010101010101010101010, ''",
     })
-    void removesRightPadding(String padded, String plain) throws GeneralSecurityException, WireException {
+    void removesValidPadding(String padded, String plain) throws GeneralSecurityException, WireException {
         assertThat(hex(open(layer("", keyring(KEY), 1, true), sealedByHand(hex(padded)))))
                 .isEqualTo(plain);
     }

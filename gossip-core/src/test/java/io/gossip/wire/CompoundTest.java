@@ -64,7 +64,7 @@ class CompoundTest {
     }
 
     @Test
-    void addsTheOverheadItSays() {
+    void addsTheDeclaredOverhead() {
         assertThat(compound().length()).isEqualTo(Compound.OVERHEAD);
         assertThat(compound(hex("01"), hex("02")).length())
                 .isEqualTo(Compound.OVERHEAD + 2 * Compound.PART_OVERHEAD + 2);

@@ -23,7 +23,7 @@ import java.util.function.Function;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Whatever arrives, nothing but rejections comes out, and memory stays in proportion to what arrived. */
+/** No input causes anything worse than a rejection, and memory stays proportional to its size. */
 @Tag("slow")
 class FramingFuzzTest {
 
@@ -76,7 +76,7 @@ class FramingFuzzTest {
     }
 
     @Test
-    void survivesMutatedContentBehindARightKeyAndChecksum() {
+    void survivesMutatedContentWithAValidKeyAndChecksum() {
         PacketFraming framing = packets(config("", true, keyring(KEY)));
         List<byte[]> samples = new ArrayList<>();
         for (int i = 0; i < 200; i++) {
@@ -165,7 +165,7 @@ class FramingFuzzTest {
         assertThat(rejections).containsOnly(Map.entry(Reason.ENCRYPTION, 2 * WRONG_KEYS));
     }
 
-    /** While migrating, what no key opens may be plain, and is read as if it were. */
+    /** During a migration, input that cannot be decrypted is read as plain text. */
     @Test
     void survivesCiphertextThatIsTakenForPlain() {
         FramingConfig migrating =

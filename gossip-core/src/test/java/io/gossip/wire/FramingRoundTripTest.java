@@ -19,7 +19,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** What one node sends, another one with the same configuration reads, whichever layers are on. */
+/** Nodes with the same configuration can read each other's messages, whichever layers are enabled. */
 class FramingRoundTripTest {
 
     static Stream<Arguments> configurations() {

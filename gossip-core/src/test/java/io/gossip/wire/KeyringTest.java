@@ -104,7 +104,7 @@ class KeyringTest {
     }
 
     @Test
-    void losesNothingThatThreadsDoAtTheSameTime() throws Exception {
+    void losesNoConcurrentChanges() throws Exception {
         Keyring keyring = Keyring.of(List.of(a), a);
         List<Bytes> added = IntStream.range(0, 400)
                 .mapToObj(i -> ascii("%016d".formatted(i)))
@@ -126,7 +126,7 @@ class KeyringTest {
     }
 
     @Test
-    void tellsNoKeyInAnyText() {
+    void neverShowsKeysInText() {
         Keyring keyring = Keyring.of(List.of(a), a);
         assertThat(keyring).hasToString("Keyring[1 key]");
         keyring.add(b);

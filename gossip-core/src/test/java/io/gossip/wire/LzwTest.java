@@ -117,7 +117,7 @@ class LzwTest {
     }
 
     @Test
-    void ignoresWhatComesBehindTheEnd() throws WireException {
+    void ignoresBytesAfterTheEnd() throws WireException {
         assertThat(decode("00c30404ffff", 9)).isEqualTo(ascii("a"));
     }
 
@@ -150,7 +150,7 @@ class LzwTest {
         assertRejected(Reason.COMPRESSION, () -> decode(codes(97, 259, 257), 99));
         assertRejected(Reason.COMPRESSION, () -> decode(codes(258, 257), 99));
         assertRejected(Reason.COMPRESSION, () -> decode(codes(256, 300, 257), 99));
-        // What was defined before a clear is not defined any more.
+        // A clear code discards all earlier definitions.
         assertRejected(Reason.COMPRESSION, () -> decode(codes(97, 258, 256, 258, 257), 99));
         assertRejected(Reason.COMPRESSION, () -> decode(codes(97, 258, 256, 97, 259, 257), 99));
     }

@@ -27,7 +27,7 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The bytes recorded from Go nodes (protocol reference, section 4): written alike and understood. */
+/** Bytes recorded from Go nodes (protocol reference, section 4) are written identically and can be read. */
 class MessageVectorsTest {
 
     static Stream<Arguments> packetMessages() {
@@ -166,7 +166,7 @@ class MessageVectorsTest {
     }
 
     @Test
-    void leavesOutSourceFieldsThatSayNothing() {
+    void omitsEmptySourceFields() {
         assertThat(hex(packet(new Message.Ping(1, "n1", address("0a000001", 0), ""))))
                 .isEqualTo("0083a44e6f6465a26e31a55365714e6f01aa536f7572636541646472a40a000001");
         assertThat(hex(packet(new Message.Ping(1, "n1", null, "me"))))

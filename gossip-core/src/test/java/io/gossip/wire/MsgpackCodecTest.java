@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What a packet message may look like beyond what Go writes, and where patience ends. */
+/** Which forms of packet messages are accepted beyond those that Go writes, and which are rejected. */
 class MsgpackCodecTest {
 
     private static final WireLimits LIMITS = WireLimits.DEFAULTS;
@@ -36,9 +36,9 @@ class MsgpackCodecTest {
         assertThat(decode("00 92 01 a26e31")).isEqualTo(WireSamples.MINIMAL_PING);
     }
 
-    /** Go drops what is older than the first incarnation, 1, and ignores fields that it does not know. */
+    /** Go drops messages older than the first incarnation, 1, and ignores unknown fields. */
     @Test
-    void writesARefusalSoThatGoTakesItForOutdated() throws WireException {
+    void writesARefusalThatGoTreatsAsOutdated() throws WireException {
         Message refusal = new Message.Suspect(7, "b", "a", true);
         String bytes = "0384 a446726f6d a161 ab496e6361726e6174696f6e 00 a44e6f6465 a162 a752656675736564 07";
         assertThat(hex(packet(refusal))).isEqualTo(bytes.replace(" ", ""));
@@ -65,18 +65,18 @@ class MsgpackCodecTest {
     }
 
     @Test
-    void ignoresBytesBehindTheBody() throws WireException {
+    void ignoresBytesAfterTheBody() throws WireException {
         assertThat(decode("0b 91 2a ffff")).isEqualTo(new Message.Nack(42));
     }
 
     @Test
-    void takesEverythingBehindTheTypeOfAUserMessageAsItsPayload() throws WireException {
+    void userPayloadIsEverythingAfterTheTypeByte() throws WireException {
         assertThat(decode("08 91 2a ffff")).isEqualTo(new Message.User(hex("912affff")));
         assertThat(decode("08")).isEqualTo(new Message.User(Bytes.EMPTY));
     }
 
     @Test
-    void answersToTheSenderOfAPingUnlessBothSourceFieldsSaySomething() throws WireException {
+    void repliesToTheSenderOfAPingUnlessBothSourceFieldsAreSet() throws WireException {
         assertThat(decode("00 95 01 a161 a40a000001 00 a162")).isEqualTo(new Message.Ping(1, "a", null, "b"));
         assertThat(decode("00 95 01 a161 a0 cd1f0a a162")).isEqualTo(new Message.Ping(1, "a", null, "b"));
         assertRejected(Reason.MALFORMED, () -> decode("00 95 01 a161 a30a0000 cd1f0a a162"));
@@ -183,7 +183,7 @@ class MsgpackCodecTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"06", "07", "09", "0a", "0c", "0d", "0e", "f4", "ff"})
-    void refusesTypesThatAreNoPacketMessages(String type) {
+    void rejectsTypesThatAreNotPacketMessages(String type) {
         assertRejected(Reason.UNKNOWN_TYPE, () -> decode(type + "80"));
     }
 

@@ -113,7 +113,7 @@ class MsgpackReaderTest {
     }
 
     @Test
-    void makesNoCopyOfAByteStringThatIsThereAlready() throws WireException {
+    void reusesAnEqualByteString() throws WireException {
         Bytes expected = hex("6e31");
         MsgpackReader reader = reader("a26e31 c4026e31 a26e32 a16e c0 07");
         assertThat(reader.readBytes(2, expected)).isSameAs(expected);
@@ -244,14 +244,14 @@ class MsgpackReaderTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"82000000", "de0002000000", "dfffffffff0000", "df800000000000"})
-    void reportsMapsThatCannotFitBeforeAnyoneAllocatesThem(String input) {
+    void reportsOversizedMapsBeforeAllocatingThem(String input) {
         assertRejected(Reason.TRUNCATED, () -> reader(input).readMapHeader());
         assertRejected(Reason.TRUNCATED, () -> reader(input).skipValue());
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"9200", "dc000200", "ddffffffff00", "dd8000000000"})
-    void reportsArraysThatCannotFitBeforeAnyoneAllocatesThem(String input) {
+    void reportsOversizedArraysBeforeAllocatingThem(String input) {
         assertRejected(Reason.TRUNCATED, () -> reader(input).readArrayHeader());
         assertRejected(Reason.TRUNCATED, () -> reader(input).skipValue());
     }
@@ -303,7 +303,7 @@ class MsgpackReaderTest {
                 "8191920101a3000000",
                 "93c0819200019100c3",
             })
-    void passesOverOneValueOfEveryType(String value) throws WireException {
+    void skipsOneValueOfEveryType(String value) throws WireException {
         MsgpackReader in = reader(value + "2a");
         in.skipValue();
         assertThat(in.position()).isEqualTo(value.length() / 2);
@@ -315,13 +315,13 @@ class MsgpackReaderTest {
     }
 
     @Test
-    void refusesToPassOverTheByteThatIsNoMessagePack() {
+    void refusesToSkipAnInvalidFormatByte() {
         assertRejected(Reason.MALFORMED, () -> reader("c1").skipValue());
         assertRejected(Reason.MALFORMED, () -> reader("92c0c1").skipValue());
     }
 
     @Test
-    void passesOverAMillionNestedArraysWithoutExhaustingTheStack() throws WireException {
+    void skipsAMillionNestedArraysWithoutExhaustingTheStack() throws WireException {
         MsgpackReader in = reader("91".repeat(1_000_000) + "00" + "2a");
         in.skipValue();
         assertThat(in.readSigned()).isEqualTo(42);
@@ -379,7 +379,7 @@ class MsgpackReaderTest {
     }
 
     @Test
-    void refusesStructsOfOtherTypesAndKeysThatAreNoStrings() {
+    void rejectsStructsOfOtherTypesAndNonStringKeys() {
         assertRejected(Reason.MALFORMED, () -> readStruct("07"));
         assertRejected(Reason.MALFORMED, () -> readStruct("a0"));
         assertRejected(Reason.MALFORMED, () -> readStruct("810707"));
@@ -389,14 +389,14 @@ class MsgpackReaderTest {
     }
 
     @Test
-    void refusesStructsOfMoreFieldsThanAnyStructHas() {
+    void rejectsStructsWithTooManyFields() {
         String pair = "a44e6f6465a0";
         assertRejected(Reason.TOO_LARGE, () -> readStruct("de0041" + pair.repeat(65)));
         assertRejected(Reason.TOO_LARGE, () -> readStruct("dc0041" + "c0".repeat(65)));
     }
 
     @Test
-    void refusesUnknownFieldsOfMoreValuesThanAnyoneSends() throws WireException {
+    void rejectsUnknownFieldsWithTooManyValues() throws WireException {
         assertThat(readStruct("81a178dc03e8" + "00".repeat(1000))).isEqualTo("/0");
         assertRejected(Reason.TOO_LARGE, () -> readStruct("81a178dc0400" + "00".repeat(1024)));
         String half = "dc0258" + "00".repeat(600);

@@ -45,7 +45,7 @@ class MsgpackStreamDecoderTest {
     }
 
     @Test
-    void ignoresWhatComesBehindTheMessage() throws WireException {
+    void ignoresBytesAfterTheMessage() throws WireException {
         assertThat(decode(hex(stream(user("hello"))) + "ffff")).isEqualTo(user("hello"));
         assertThat(decode(hex(stream(MINIMAL_PING)) + "ffff")).isEqualTo(MINIMAL_PING);
     }
@@ -162,7 +162,7 @@ class MsgpackStreamDecoderTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"01", "03", "04", "05", "07", "09", "0a", "0b", "0c", "0e", "f4", "ff"})
-    void refusesTypesThatAreNoStreamMessages(String type) {
+    void rejectsTypesThatAreNotStreamMessages(String type) {
         assertRejected(Reason.UNKNOWN_TYPE, () -> decode(type));
     }
 

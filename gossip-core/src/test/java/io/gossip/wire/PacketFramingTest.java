@@ -33,7 +33,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Packets as Go sends them (protocol reference, sections 5 and 21.1), and what is refused in them. */
+/** Packets as Go sends them (protocol reference, sections 5 and 21.1), and invalid ones. */
 class PacketFramingTest {
 
     private static final Keyring NO_KEY = new Keyring();
@@ -99,7 +99,7 @@ class PacketFramingTest {
     }
 
     @Test
-    void letsABadPartOfACompoundNotAffectTheOthers() {
+    void badPartOfACompoundDoesNotAffectTheOthers() {
         Bytes garbage = hex("03ffff");
         Bytes truncated = hex("0482a4");
         Bytes unknown = hex("0d80");
@@ -137,14 +137,14 @@ class PacketFramingTest {
         "0d81a54572726f72a4626f6f6d, UNKNOWN_TYPE",
         "ff, UNKNOWN_TYPE"
     })
-    void refusesPacketsThatAreNone(String bytes, Reason reason) {
+    void rejectsMalformedPackets(String bytes, Reason reason) {
         Received received = open(PLAIN, hex(bytes));
         assertThat(received.messages).isEmpty();
         assertThat(received.rejections).containsExactly(reason);
     }
 
     @Test
-    void acceptsACompoundOfNothing() {
+    void acceptsAnEmptyCompound() {
         Received received = open(PLAIN, hex("0700"));
         assertThat(received.messages).isEmpty();
         assertThat(received.rejections).isEmpty();
@@ -176,7 +176,7 @@ class PacketFramingTest {
     }
 
     @Test
-    void looksForAChecksumOnlyOutermost() {
+    void looksForAChecksumOnlyInTheOutermostLayer() {
         Bytes checked = Bytes.of(framing(PLAIN).seal(PING.asBuffer(), true));
         assertThat(open(PLAIN, compound(checked)).rejections).containsExactly(Reason.UNKNOWN_TYPE);
         assertThat(open(PLAIN, compressed(checked)).rejections).containsExactly(Reason.UNKNOWN_TYPE);
@@ -245,7 +245,7 @@ class PacketFramingTest {
     }
 
     @Test
-    void refusesAnEncryptedPacketOfNothing() {
+    void rejectsAnEmptyEncryptedPacket() {
         FramingConfig encrypted = config("", true, keyring(KEY));
         assertThat(open(encrypted, sealed(encrypted, Bytes.EMPTY)).rejections).containsExactly(Reason.TRUNCATED);
     }
@@ -355,7 +355,7 @@ class PacketFramingTest {
     }
 
     @Test
-    void leavesTheContentToSealAsItWas() {
+    void sealingLeavesTheContentUnchanged() {
         ByteBuffer content = packet(EIGHTY_BYTES).asBuffer();
         framing(config("blue", true, keyring(KEY))).seal(content, true);
         framing(config("", false, NO_KEY)).seal(content, false).position(5);

@@ -31,7 +31,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Streams as Go sends them (protocol reference, sections 6 and 21.2), and what is refused on them. */
+/** Streams as Go sends them (protocol reference, sections 6 and 21.2), and invalid ones. */
 class StreamFramingTest {
 
     private static final Keyring NO_KEY = new Keyring();
@@ -144,7 +144,7 @@ class StreamFramingTest {
     }
 
     @Test
-    void compressesAlwaysEvenIfItGrows() {
+    void alwaysCompressesEvenIfTheMessageGrows() {
         assertThat(framing(config("", true, NO_KEY)).sealRequest(MINIMAL_PING).remaining())
                 .isGreaterThan(MINIMAL_PING_HEX.length() / 2);
     }
@@ -160,7 +160,7 @@ class StreamFramingTest {
 
     @ParameterizedTest
     @MethodSource("recordedRequests")
-    void readsARequestByteAfterByte(
+    void readsARequestByteByByte(
             String label, boolean compression, boolean encryption, Message message, String expected)
             throws WireException {
         StreamReader reader = framing(config(label, compression, encryption ? keyring(KEY) : NO_KEY))
@@ -236,7 +236,7 @@ class StreamFramingTest {
     }
 
     @Test
-    void answersWhatNoKeyOpens() {
+    void answersARequestThatCannotBeDecrypted() {
         String sealed = hex(framing(config("", false, keyring(OTHER_KEY))).sealRequest(MINIMAL_PING));
         assertRejectedWithResponse(Reason.ENCRYPTION, ENCRYPTED, sealed);
         assertRejectedWithResponse(Reason.ENCRYPTION, ENCRYPTED, "0a00000000");
@@ -252,7 +252,7 @@ class StreamFramingTest {
     }
 
     @Test
-    void answersAnEncryptedFrameOfNothing() {
+    void answersAnEmptyEncryptedFrame() {
         WireOutput out = new WireOutput(64);
         out.put(hex("0a0000001d"));
         new CipherLayer(ENCRYPTED, recordedNonce())
@@ -278,7 +278,7 @@ class StreamFramingTest {
     }
 
     @Test
-    void answersACompressedNothingAsGoDoes() {
+    void answersAnEmptyCompressedMessageAsGoDoes() {
         assertThat(assertRejectedWithResponse(Reason.COMPRESSION, PLAIN, hex(compressed(Bytes.EMPTY))))
                 .hasMessage("decompressed message is empty");
     }
@@ -317,13 +317,13 @@ class StreamFramingTest {
 
     @ParameterizedTest
     @CsvSource({"01", "02", "03", "04", "05", "07", "0b", "0c", "0d", "0e", "ff"})
-    void closesSilentlyOnTypesThatAreNoRequests(String type) {
+    void closesSilentlyOnTypesThatAreNotRequests(String type) {
         assertRejectedSilently(Reason.UNKNOWN_TYPE, PLAIN, type + "80");
     }
 
     @ParameterizedTest
     @CsvSource({"00", "01", "03", "04", "05", "07", "08", "0b", "0c", "0e", "f4"})
-    void refusesTypesThatAreNoResponses(String type) {
+    void rejectsTypesThatAreNotResponses(String type) {
         assertRejected(
                 Reason.UNKNOWN_TYPE,
                 () -> framing(PLAIN).responseReader().read(hex(type + "80").asBuffer()));

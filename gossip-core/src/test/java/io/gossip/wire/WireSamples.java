@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.random.RandomGenerator;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 
-/** What the tests of this package share: hexadecimal text, real messages, configurations, a sink that remembers. */
+/** Helpers for the tests of this package: hexadecimal text, real messages, configurations and a recording sink. */
 final class WireSamples {
 
     static final Versions VERSIONS = new Versions(1, 5, 2, 0, 0, 0);

@@ -10,8 +10,8 @@ import java.nio.ByteBuffer;
 import java.time.Duration;
 import net.bytebuddy.asm.Advice;
 
-/** What mutants do that keep something from coming about; copied into methods of the engine. */
-@SuppressWarnings("UnusedVariable") // what is written here is read where it is copied to
+/** The code of mutants that break liveness rules; it is copied into methods of the engine. */
+@SuppressWarnings("UnusedVariable") // assigned values are read by the method that the advice is copied into
 public final class LivenessAdvice {
 
     /** A callback that does nothing; a lambda in advice could not be called where it is copied to. */
@@ -27,7 +27,7 @@ public final class LivenessAdvice {
         }
     }
 
-    /** L2: refutes in silence. */
+    /** L2: refutes without announcing it. */
     public static final class Mute {
         @Advice.OnMethodEnter(skipOn = Advice.OnNonDefaultValue.class)
         static boolean enter(@Advice.This Membership membership, @Advice.Argument(1) Message message) {
@@ -37,7 +37,7 @@ public final class LivenessAdvice {
         }
     }
 
-    /** L3: adds up a suspicion and a defence to a join. */
+    /** L3: merges a suspicion and its refutation into a join. */
     public static final class Newcomer {
         @Advice.OnMethodExit
         static void exit(
@@ -50,7 +50,7 @@ public final class LivenessAdvice {
         }
     }
 
-    /** L3: forgets a join over what happens next. */
+    /** L3: drops a join when another event follows. */
     public static final class Latest {
         @Advice.OnMethodExit
         static void exit(
@@ -71,7 +71,7 @@ public final class LivenessAdvice {
         }
     }
 
-    /** L5: leaves without a word. */
+    /** L5: leaves without announcing it. */
     public static final class Silent {
         @Advice.OnMethodEnter(skipOn = Advice.OnNonDefaultValue.class)
         static boolean enter(@Advice.Argument(1) Message message, @Advice.Argument(2) Runnable sent) {
@@ -99,7 +99,7 @@ public final class LivenessAdvice {
         }
     }
 
-    /** L6: does not care what else is announced of a member. */
+    /** L6: ignores further announcements of a member. */
     public static final class SameMeta {
         @Advice.OnMethodExit
         static void exit(
@@ -110,7 +110,7 @@ public final class LivenessAdvice {
         }
     }
 
-    /** L6: passes on nothing of what others say of themselves. */
+    /** L6: does not pass on the announcements of other nodes. */
     public static final class Secretive {
         @Advice.OnMethodEnter(skipOn = Advice.OnNonDefaultValue.class)
         static boolean enter(@Advice.This Membership membership, @Advice.Argument(1) Message message) {
@@ -154,7 +154,7 @@ public final class LivenessAdvice {
         }
     }
 
-    /** L15: takes in one only of another version, until most have it. */
+    /** L15: accepts only one node with another version, until most nodes have that version. */
     public static final class OneOfAKind {
         @Advice.OnMethodExit
         static void exit(
@@ -185,7 +185,7 @@ public final class LivenessAdvice {
         }
     }
 
-    /** L15: takes a label off whatever it says. */
+    /** L15: removes labels without checking them. */
     public static final class AnyLabel {
         @Advice.OnMethodExit(onThrowable = WireException.class)
         static void exit(

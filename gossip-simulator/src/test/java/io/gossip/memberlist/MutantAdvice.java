@@ -16,14 +16,14 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import net.bytebuddy.asm.Advice;
 
-/** What mutants do instead of, before or after what the engine does; copied into its methods. */
-@SuppressWarnings("UnusedVariable") // what is written here is read where it is copied to
+/** The code that mutants run instead of, before or after methods of the engine; it is copied into these methods. */
+@SuppressWarnings("UnusedVariable") // assigned values are read by the method that the advice is copied into
 public final class MutantAdvice {
 
     /** Type of a message of the application. */
     public static final byte USER = 8;
 
-    /** The largest cluster in which anybody has sent news. */
+    /** The largest cluster in which any node has gossiped. */
     public static int largest;
 
     private MutantAdvice() {}
@@ -96,7 +96,7 @@ public final class MutantAdvice {
         }
     }
 
-    /** S8: takes a node in twice. */
+    /** S8: adds a node twice. */
     public static final class Twice {
         @Advice.OnMethodExit
         static void exit(@Advice.Argument(0) MemberEntry entry, @Advice.FieldValue("order") List<MemberEntry> order) {
@@ -134,7 +134,7 @@ public final class MutantAdvice {
         }
     }
 
-    /** S13: takes any ack for the one that is waited for. */
+    /** S13: accepts any ack as the expected one. */
     public static final class AnyAck {
         @Advice.OnMethodEnter
         static void enter(
@@ -146,7 +146,7 @@ public final class MutantAdvice {
         }
     }
 
-    /** S14: lets the health score go where it will. */
+    /** S14: does not bound the health score. */
     public static final class Unclamped {
         @Advice.OnMethodEnter(skipOn = Advice.OnNonDefaultValue.class)
         static boolean enter(
@@ -156,7 +156,7 @@ public final class MutantAdvice {
         }
     }
 
-    /** S16: takes the cluster for as large as it ever was. */
+    /** S16: uses the largest size that the cluster ever had. */
     public static final class Nostalgic {
         @Advice.OnMethodEnter
         static void enter(@Advice.Argument(value = 1, readOnly = false) int nodes) {
@@ -271,7 +271,7 @@ public final class MutantAdvice {
         }
     }
 
-    /** S16: calls back, where it was, a node whose name is at another address now. */
+    /** S16: calls a node back at its old address, although its name has moved to another one. */
     public static final class Elsewhere {
         @Advice.OnMethodExit
         static void exit(
@@ -330,7 +330,7 @@ public final class MutantAdvice {
         }
     }
 
-    /** S17: keeps the first piece of a stream once more in front of itself, where it is never read. */
+    /** S17: keeps an extra copy of the first piece of a stream, which is never read. */
     public static final class Hoarding {
         @Advice.OnMethodExit
         static void exit(
@@ -379,7 +379,7 @@ public final class MutantAdvice {
         }
     }
 
-    /** S22: draws from a source that no seed governs. */
+    /** S22: uses an unseeded random source. */
     public static final class Unseeded {
         @Advice.OnMethodExit
         static void exit(@Advice.Argument(0) List<MemberEntry> entries) {
@@ -435,7 +435,7 @@ public final class MutantAdvice {
         }
     }
 
-    /** S33: lets through what the application throws. */
+    /** S33: does not catch exceptions of the application. */
     public static final class Unguarded {
         @Advice.OnMethodEnter
         static void enter(@Advice.Argument(1) Supplier<?> code) {

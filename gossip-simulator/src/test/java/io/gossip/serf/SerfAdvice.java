@@ -4,8 +4,8 @@ import io.gossip.memberlist.Node;
 import java.util.Map;
 import net.bytebuddy.asm.Advice;
 
-/** What mutants of the serf layer do before what the engine does; copied into its methods. */
-@SuppressWarnings("UnusedVariable") // what is written here is read where it is copied to
+/** The code that mutants run before methods of the Serf layer; it is copied into these methods. */
+@SuppressWarnings("UnusedVariable") // assigned values are read by the method that the advice is copied into
 public final class SerfAdvice {
 
     private SerfAdvice() {}
@@ -35,7 +35,7 @@ public final class SerfAdvice {
         }
     }
 
-    /** S28: tells the last change, whatever the listener knows. */
+    /** S28: reports the last change even if the listener already knows it. */
     public static final class Latest {
         @Advice.OnMethodExit
         static void exit(@Advice.Argument(2) MemberEvent next, @Advice.Return(readOnly = false) MemberEvent sum) {
@@ -43,7 +43,7 @@ public final class SerfAdvice {
         }
     }
 
-    /** L11: lists a query another time, which does not end. */
+    /** L11: registers a second copy of a query, which never ends. */
     public static final class Twice {
         @Advice.OnMethodExit
         static void exit(
@@ -65,7 +65,7 @@ public final class SerfAdvice {
         }
     }
 
-    /** S27: does not heed that a member has said that it leaves. */
+    /** S27: ignores a member's intent to leave. */
     public static final class Suspicious {
         @Advice.OnMethodEnter
         static void enter(@Advice.FieldValue("members") Members members, @Advice.Argument(0) Node node) {

@@ -16,7 +16,7 @@ import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Nodes that pass messages by reference do what nodes do that write and read them. */
+/** Nodes that pass messages by reference behave like nodes that encode and decode them. */
 class FastModeTest {
 
     @ParameterizedTest

@@ -31,7 +31,7 @@ class FreezeGridTest {
     private static final Set<String> FROZEN = Set.of("n2", "n3", "n4", "n5");
     private static final String SUSPECT = "n12";
 
-    /** So many for each length and loss take some ten seconds of CPU in all. */
+    /** This many for each length and loss take about ten seconds of CPU time in total. */
     private static final int SEEDS = 70;
 
     private static final int SEEDS_OF_LONG_PAUSES = 15;
@@ -62,7 +62,7 @@ class FreezeGridTest {
 
     private void freeze(long seed, Duration length, double loss) {
         Simulation simulation = new Simulation(new Chance(seed), MemberlistConfig::lan);
-        // An answer takes a third of a second, so that many a pause finds a probe open.
+        // An answer takes a third of a second, so many pauses begin during a probe.
         simulation.network().setLatency(Duration.ofMillis(150));
         simulation.form(NODES);
         simulation.listen(new WrongDeaths(simulation, seed));

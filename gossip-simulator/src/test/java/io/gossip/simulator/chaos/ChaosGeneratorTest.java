@@ -20,12 +20,12 @@ class ChaosGeneratorTest {
     private final ChaosGenerator generator = new ChaosGenerator();
 
     @Test
-    void theSameSeedDrawsTheSame() {
+    void sameSeedGivesTheSameScript() {
         assertThat(script(1)).isEqualTo(script(1)).isNotEqualTo(script(2));
     }
 
     @Test
-    void allEndsWithinTheLengthAndReadsBackAsItIsWritten() {
+    void scriptsEndInTimeAndCanBeParsedBack() {
         for (int seed = 0; seed < 2_000; seed++) {
             FaultScript script = script(seed);
 

@@ -9,10 +9,10 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** However a run ends, it is reported with what repeats it. */
+/** However a run ends, its report says how to repeat it. */
 class ChaosRunTest {
 
-    /** No packet is that short, which is said only when the first node starts. */
+    /** This packet size is too small, which is only detected when the first node starts. */
     private static final ChaosSettings IMPOSSIBLE = new ChaosSettings(
             Profile.LAN, false, "", false, 1, Duration.ZERO, 0, false, 0, false, List.of(Drill.CRASH));
 
@@ -27,7 +27,7 @@ class ChaosRunTest {
     }
 
     @Test
-    void aRunThatEndsSoIsMadeSmallerAsAnyOther() {
+    void runThatThrowsIsShrunkLikeAnyOther() {
         assertThat(run.smallest(run.run()).run()).hasToString("seed 7, nodes 3, profile lan, packet 1: ");
     }
 }

@@ -23,10 +23,10 @@ class ChaosSweepTest {
     private static final int MOST_NODES = 64;
     private static final int FEW_NODES = 24;
 
-    /** With so many runs each rule about what must come about is put to the test... */
+    /** This many runs exercise each liveness rule... */
     private static final int ENOUGH_FOR_ALL = 200;
 
-    /** ...so many times. */
+    /** ...at least this many times. */
     private static final int OFTEN = 5;
 
     private static final List<String> EXPECTED = List.of(
@@ -104,7 +104,7 @@ class ChaosSweepTest {
             "shut down with a stream open");
 
     @Test
-    void whateverGoesWrongNothingIsViolated() {
+    void randomFaultsViolateNoRule() {
         long first = Long.getLong("chaos.seed", 1);
         int runs = Integer.getInteger("chaos.runs", 10);
         List<Outcome> outcomes = LongStream.range(first, first + runs)
@@ -128,7 +128,7 @@ class ChaosSweepTest {
         }
     }
 
-    /** The outcome, the same both times; of one that is bad, that of the smallest run that is as bad as well. */
+    /** The outcome, which must be the same both times. For a failed run, also that of the smallest run that fails the same way. */
     private static List<Outcome> runTwice(long seed, int most) {
         ChaosRun run = ChaosRun.drawn(seed, most, CHAOS);
         Outcome outcome = run.run();

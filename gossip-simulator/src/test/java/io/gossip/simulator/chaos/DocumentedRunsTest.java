@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** What the manual says of a run in one line is what there is. */
+/** The manual's description of the one-line form of a run matches the code. */
 class DocumentedRunsTest {
 
     private static final Path MANUAL = Path.of("..", "docs", "simulator.md");

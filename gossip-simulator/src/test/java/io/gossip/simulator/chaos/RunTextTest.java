@@ -16,7 +16,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class RunTextTest {
 
     @Test
-    void saysAllThatBelongsToARun() {
+    void textContainsAllPartsOfARun() {
         ChaosSettings settings = new ChaosSettings(
                 Profile.HASTY,
                 true,
@@ -39,7 +39,7 @@ class RunTextTest {
     }
 
     @Test
-    void whateverIsDrawnReadsBackAsItIsWritten() {
+    void randomRunsCanBeParsedBack() {
         for (int seed = 0; seed < 1_000; seed++) {
             ChaosRun run = ChaosRun.drawn(seed, 64, Duration.ofMinutes(1));
 
@@ -48,7 +48,7 @@ class RunTextTest {
     }
 
     @Test
-    void runsAsWhatItWasWrittenFrom() {
+    void parsedRunBehavesLikeTheOriginal() {
         ChaosRun run = ChaosRun.drawn(3, 8, Duration.ofSeconds(5));
 
         assertThat(ChaosRun.parse(run.toString()).run().traceHash())

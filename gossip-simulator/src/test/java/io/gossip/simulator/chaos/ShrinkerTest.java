@@ -11,7 +11,7 @@ import io.gossip.simulator.faults.Kill;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
-/** Small runs out of large ones. */
+/** Reducing failed runs to smaller ones. */
 class ShrinkerTest {
 
     private static final FaultScript MANY = FaultScript.parse("""
@@ -21,7 +21,7 @@ class ShrinkerTest {
         """);
 
     @Test
-    void findsTheOneGuiltyFaultAmongManyAndHowLittleOfItIsEnough() {
+    void findsAndMinimisesTheResponsibleFault() {
         Smallest smallest = new Shrinker(200)
                 .shrink(
                         40,
@@ -34,7 +34,7 @@ class ShrinkerTest {
     }
 
     @Test
-    void keepsTwoThatAreGuiltyOnlyTogether() {
+    void keepsTwoFaultsThatOnlyFailTogether() {
         Smallest smallest = new Shrinker(200)
                 .shrink(
                         40,
@@ -54,7 +54,7 @@ class ShrinkerTest {
     }
 
     @Test
-    void takesNoMoreRunsThanItMay() {
+    void respectsTheLimitOnRuns() {
         int[] runs = {0};
         Smallest smallest = new Shrinker(7).shrink(40, MANY, (nodes, script) -> {
             runs[0]++;
@@ -66,7 +66,7 @@ class ShrinkerTest {
     }
 
     @Test
-    void findsTheGuiltyFaultOfARealRun() {
+    void findsTheResponsibleFaultOfARealRun() {
         FaultScript script = FaultScript.parse("loss 5% at 0s for 20s; kill 1 at 2s; delay fixed 5ms at 3s for 10s");
         Smallest smallest = new Shrinker(50).shrink(6, script, ShrinkerTest::isNodeMissingAtTheEnd);
 

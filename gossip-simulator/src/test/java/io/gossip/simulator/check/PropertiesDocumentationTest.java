@@ -54,9 +54,9 @@ class PropertiesDocumentationTest {
         return Files.readString(Path.of("../docs/simulator.md"));
     }
 
-    /** "mass restart" is a drill, "always" is none. */
+    /** "mass restart" is a drill, "always" is not. */
     @Test
-    void whatMustComeAboutNamesDrillsThatThereAre() {
+    void livenessRulesNameExistingDrills() {
         Set<String> drills = Stream.of(Drill.values())
                 .map(drill -> drill.name().toLowerCase(Locale.ROOT).replace('_', ' '))
                 .collect(Collectors.toSet());

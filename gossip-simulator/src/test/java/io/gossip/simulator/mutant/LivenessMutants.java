@@ -10,7 +10,7 @@ import java.util.List;
 import net.bytebuddy.implementation.FixedValue;
 import net.bytebuddy.implementation.StubMethod;
 
-/** Rules whose breaking shows only in what does not come about. */
+/** Mutants that break liveness rules. */
 final class LivenessMutants {
 
     private static final String HASTY = ", profile hasty, packet 1400";

@@ -18,17 +18,17 @@ import net.bytebuddy.pool.TypePool;
 /**
  * A broken rule.
  *
- * @param property what must be violated by it, before anything else is
- * @param rule what is broken, in a few words
- * @param changes in which methods, and how
+ * @param property the rule that must be violated first
+ * @param rule a short description of the defect
+ * @param changes which methods are changed, and how
  * @param run settings, drills and faults of the runs, without the seed
- * @param seeds in how many runs, from seed 1 on, it must show
+ * @param seeds the number of runs, starting with seed 1, within which the violation must occur
  */
 record Mutant(String property, String rule, List<Change> changes, String run, int seeds) {
 
     private static final String ENGINE = "io.gossip.memberlist.";
 
-    /** What becomes of the methods of a name in one class. */
+    /** A change to all methods with this name in one class. */
     record Change(String className, ElementMatcher.Junction<MethodDescription> methods, How how) {
 
         interface How {
@@ -41,12 +41,12 @@ record Mutant(String property, String rule, List<Change> changes, String run, in
         this(property, rule, List.of(change), run, seeds);
     }
 
-    /** Other code in place of a method's, which is named {@code Class.method}. */
+    /** Replaces the body of a method, given as {@code Class.method}. */
     static Change replace(String method, Implementation by) {
         return change(method, (original, methods) -> original.method(methods).intercept(by));
     }
 
-    /** Further code before or after a method's. */
+    /** Adds code before or after the body of a method. */
     static Change weave(String method, Class<?> advice) {
         return change(
                 method, (original, methods) -> original.visit(Advice.to(advice).on(methods)));

@@ -5,12 +5,12 @@ import io.gossip.simulator.chaos.Outcome;
 import io.gossip.simulator.check.Violation;
 import java.util.stream.Collectors;
 
-/** Is loaded together with a mutant, and speaks with the test in strings. */
+/** Loaded together with a mutant; exchanges strings with the test. */
 public final class MutantRun {
 
     private MutantRun() {}
 
-    /** The properties that the first event violates at which something is wrong, in one line, and what was seen; empty if none is. */
+    /** The rules that the first faulty event violates, on one line, and the details; empty without a violation. */
     public static String violations(String run) {
         Outcome outcome = ChaosRun.parse(run).run();
         return outcome.isGood()
@@ -19,12 +19,12 @@ public final class MutantRun {
                         + outcome;
     }
 
-    /** What a run with a mutant comes to. */
+    /** The result of a run with a mutant. */
     public static String trace(String run) {
         return Long.toHexString(ChaosRun.parse(run).run().traceHash());
     }
 
-    /** Whether what was changed was run at all. */
+    /** Whether the changed code was executed. */
     public static boolean executed() {
         return Executed.happened;
     }

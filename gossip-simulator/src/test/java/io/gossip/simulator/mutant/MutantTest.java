@@ -51,9 +51,9 @@ class MutantTest {
         throw new AssertionError(mutant + ": not noticed in " + mutant.seeds() + " runs; the last one: " + last);
     }
 
-    /** S22 has no class of its own: the trace of a run that is repeated tells. */
+    /** S22 has no class of its own: it is checked by comparing the traces of repeated runs. */
     @Test
-    void chanceThatNoSeedGovernsIsNoticed() throws ReflectiveOperationException {
+    void unseededRandomnessIsDetected() throws ReflectiveOperationException {
         String run = UNSEEDED.run(1);
 
         assertThat(call(UNSEEDED.load(), "trace", run)).isNotEqualTo(call(UNSEEDED.load(), "trace", run));
@@ -61,7 +61,7 @@ class MutantTest {
 
     /** Otherwise a method that is renamed would leave a test that tests nothing. */
     @Test
-    void aMutantOfNothingIsNone() {
+    void mutantOfAMissingMethodIsRejected() {
         Mutant vacuous =
                 new Mutant("S1", "nothing", Mutant.replace("Membership.suspekt", StubMethod.INSTANCE), "nodes 3", 1);
 

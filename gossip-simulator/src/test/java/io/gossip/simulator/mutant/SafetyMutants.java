@@ -10,7 +10,7 @@ import net.bytebuddy.implementation.ExceptionMethod;
 import net.bytebuddy.implementation.FixedValue;
 import net.bytebuddy.implementation.StubMethod;
 
-/** Rules whose breaking shows at a moment. */
+/** Mutants that break safety rules. */
 final class SafetyMutants {
 
     private static final String WIRE = "io.gossip.wire.";
@@ -262,7 +262,7 @@ final class SafetyMutants {
                         1),
                 new Mutant(
                         "S17",
-                        "as many push/pulls as anybody wants",
+                        "no limit on push/pulls",
                         replace("StreamServer.hasRoomForPushPull", FixedValue.value(true)),
                         "nodes 6, profile hasty, packet 1400, streams 4: trickle 50B/s at 1s for 20s",
                         1),

@@ -49,7 +49,7 @@ class PropertyRulesTest {
         "registration.port, 65536, 65536, 1 to 65535",
         "registration.drain-delay, -1ms, PT-0.001S, zero or longer"
     })
-    void refusesWhatCannotWork(String property, String setTo, String value, String allowed) {
+    void rejectsInvalidValues(String property, String setTo, String value, String allowed) {
         GossipProperties properties = bind(Map.of("gossip." + property, setTo));
 
         assertThatExceptionOfType(ConfigurationException.class)

@@ -47,7 +47,7 @@ class ClusterPageIT {
             await().until(() ->
                     serf.members().size() == 3 && witness.serf().members().size() == 3);
 
-            // The page looks twice a second. The victim ends during the third look, so one second is left to show it.
+            // The page polls twice a second. The victim ends during the third poll, so one second is left to show it.
             String page = browser.orElseThrow()
                     .domAfter(
                             2_000,
@@ -67,7 +67,7 @@ class ClusterPageIT {
         }
     }
 
-    /** An application that answers the third look of the page only after the victim has ended and both other nodes have noticed it. */
+    /** An application that answers the page's third poll only after the victim has ended and both other nodes have noticed it. */
     private ConfigurableApplicationContext application(GossipNode victim, GossipNode witness) {
         ApplicationContextInitializer<GenericApplicationContext> addFilter =
                 context -> context.registerBean(Filter.class, () -> (request, response, chain) -> {

@@ -55,7 +55,7 @@ class GossipEventPublisherTest {
     }
 
     @Test
-    void howeverMuchHappensBeforeListenersExistNotAllOfItIsKept() {
+    void limitsTheEventsKeptBeforeListenersExist() {
         AtomicInteger folded = new AtomicInteger();
         publisher.accept(new MemberEvent(MemberEvent.Type.JOIN, member));
         for (int i = 0; i < 5000; i++) {

@@ -289,7 +289,7 @@ class GossipServiceRegistryAutoConfigurationTest {
         return context.getBean(ServiceCatalog.class).instances(service);
     }
 
-    /** The three beans of Eureka's or Consul's client, which are no fallbacks either. */
+    /** The three beans of Eureka's or Consul's client, which are not fallbacks either. */
     @Configuration(proxyBeanMethods = false)
     static class OtherRegistry {
 

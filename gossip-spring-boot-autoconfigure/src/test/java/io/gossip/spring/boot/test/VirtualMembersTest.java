@@ -131,7 +131,7 @@ class VirtualMembersTest {
     }
 
     @Test
-    void rejectsWhatIsNoInstance() {
+    void rejectsInvalidInstances() {
         assertThatThrownBy(() -> members.add("inventory", "localhost:8080"))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("localhost:8080");
