@@ -44,7 +44,7 @@ class ReachabilityTest {
     }
 
     @Test
-    void oneThatIsReachedAsksNoMore() {
+    void reachableNodeStopsAsking() {
         reached = true;
         membership.suspect(suspect("a", 1, "b"));
         rig.advanceMillis(60_000);
@@ -53,7 +53,7 @@ class ReachabilityTest {
     }
 
     @Test
-    void oneThatIsNotReachedWithdrawsAndContradictsNoMore() {
+    void unreachableNodeWithdrawsAndStopsRefuting() {
         membership.suspect(suspect("a", 1, "b"));
         rig.advanceMillis(2_900);
         assertThat(membership.isWithdrawn()).isFalse();
@@ -66,7 +66,7 @@ class ReachabilityTest {
     }
 
     @Test
-    void oneThatIsPingedButAnswersLateStays() {
+    void nodeThatIsPingedButAnswersLateStays() {
         for (Peer other : others) {
             other.on(IndirectPing.class, asked -> other.tells(new Ping(1, "a", null, other.name)));
         }
@@ -77,7 +77,7 @@ class ReachabilityTest {
     }
 
     @Test
-    void oneThatLacksOnlyUdpIsNotAccusedAndStays() {
+    void nodeThatLacksOnlyUdpIsNotAccusedAndStays() {
         reachability.joined(rig.entry("b"));
         assertThat(others.get(0).requests).isEmpty();
         rig.table.changeState(rig.entry("c"), NodeState.LEFT, rig.time.nanoTime());
@@ -89,7 +89,7 @@ class ReachabilityTest {
     }
 
     @Test
-    void itComesBackAboveWhatWasSaidMeanwhileOnceItIsReached() {
+    void returnsAboveAllAccusedIncarnationsOnceItIsReachable() {
         membership.suspect(suspect("a", 1, "b"));
         rig.advanceMillis(60_000);
         membership.suspect(suspect("a", 7, "b"));

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.simulator.check.Coverage;
 import io.gossip.simulator.check.Liveness;
+import io.gossip.simulator.faults.FaultTypes;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -22,10 +23,10 @@ class ChaosSweepTest {
     private static final int MOST_NODES = 64;
     private static final int FEW_NODES = 24;
 
-    /** With so many runs each rule about what must come about is put to the test... */
+    /** This many runs exercise each liveness rule... */
     private static final int ENOUGH_FOR_ALL = 200;
 
-    /** ...so many times. */
+    /** ...at least this many times. */
     private static final int OFTEN = 5;
 
     private static final List<String> EXPECTED = List.of(
@@ -100,49 +101,10 @@ class ChaosSweepTest {
             "packet with 255 messages",
             "255 messages read",
             "full packet",
-            "shut down with a stream open",
-            "fault Bridge",
-            "fault Broadcasts",
-            "fault BurstLoss",
-            "fault Corruption",
-            "fault Crash",
-            "fault Crowd",
-            "fault Delay",
-            "fault DelegateTrouble",
-            "fault Discovery",
-            "fault Drift",
-            "fault Duplication",
-            "fault Exhaustion",
-            "fault Flip",
-            "fault Freeze",
-            "fault FullTable",
-            "fault Intruder",
-            "fault Join",
-            "fault KeyRotation",
-            "fault Kill",
-            "fault Leave",
-            "fault Loss",
-            "fault Meta",
-            "fault MtuBlackHole",
-            "fault NameConflict",
-            "fault Partition",
-            "fault ReceiveBuffer",
-            "fault Refusal",
-            "fault RefusedCalls",
-            "fault Reordering",
-            "fault Reset",
-            "fault Restart",
-            "fault Ring",
-            "fault RollOut",
-            "fault Send",
-            "fault Slow",
-            "fault Stall",
-            "fault Starve",
-            "fault Takeover",
-            "fault Trickle");
+            "shut down with a stream open");
 
     @Test
-    void whateverGoesWrongNothingIsViolated() {
+    void randomFaultsViolateNoRule() {
         long first = Long.getLong("chaos.seed", 1);
         int runs = Integer.getInteger("chaos.runs", 10);
         List<Outcome> outcomes = LongStream.range(first, first + runs)
@@ -155,6 +117,7 @@ class ChaosSweepTest {
         assertThat(outcomes).filteredOn(outcome -> !outcome.isGood()).isEmpty();
         if (runs >= ENOUGH_FOR_ALL) {
             assertThat(coverage.missing(EXPECTED)).as("what never happened").isEmpty();
+            assertThat(FaultTypes.names()).allMatch(fault -> coverage.of("fault " + fault) > 0);
             assertThat(Drill.values()).allMatch(drill -> coverage.of("drill " + drill) >= OFTEN);
             assertThat(Liveness.values())
                     .filteredOn(property -> property.part().isPresent())
@@ -165,7 +128,7 @@ class ChaosSweepTest {
         }
     }
 
-    /** The outcome, the same both times; of one that is bad, that of the smallest run that is as bad as well. */
+    /** The outcome, which must be the same both times. For a failed run, also that of the smallest run that fails the same way. */
     private static List<Outcome> runTwice(long seed, int most) {
         ChaosRun run = ChaosRun.drawn(seed, most, CHAOS);
         Outcome outcome = run.run();
