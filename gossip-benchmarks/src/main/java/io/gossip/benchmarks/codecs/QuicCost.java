@@ -3,12 +3,12 @@ package io.gossip.benchmarks.codecs;
 import io.gossip.Credentials;
 import io.gossip.Gossip;
 import io.gossip.GossipBuilder;
-import io.gossip.GossipNode;
+import io.gossip.memberlist.CompositeDelegate;
+import io.gossip.memberlist.Memberlist;
 import io.gossip.memberlist.MemberlistMetrics;
 import io.gossip.runtime.netty.NettyEventLoops;
-import io.gossip.serf.MemberEvent;
-import io.gossip.serf.MemberStatus;
 import io.gossip.testing.Authority;
+import io.gossip.wire.Address;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
@@ -17,13 +17,17 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * What QUIC costs one idle node, beside UDP and TCP with the same certificates. Both clusters run at the same time: the
- * peers in this JVM, and each measured node in one of its own. Needs Linux. {@code QuicCost peers seconds-to-settle}
+ * What QUIC costs one idle node, beside UDP and TCP with the same certificates. All clusters run at the same time: each
+ * measured node in a JVM of its own, and the peers in this one. Needs Linux.
+ *
+ * <p>The peers talk only to the measured node, which gets one ping a second as in any cluster. A small machine could not
+ * also carry the 45,000 connections among 300 nodes.
  */
 public final class QuicCost {
 
@@ -32,52 +36,70 @@ public final class QuicCost {
     private QuicCost() {}
 
     /**
-     * Prints a row for each transport.
+     * Prints a row for each size and transport.
      *
-     * @param args the number of peers, and how many seconds to wait for connections before the measurement
+     * @param args none
      * @throws Exception if a node does not start
      */
     public static void main(String[] args) throws Exception {
-        Authority.Identity identity = new Authority("cluster").issue("node");
-        Credentials credentials = identity.credentials();
-        Path file = Files.createTempFile("gossip", ".p12");
-        identity.save(file);
-        NettyEventLoops loops = new NettyEventLoops("peers", 2);
-        Executor events = Executors.newSingleThreadExecutor();
-        List<ProcessBuilder> measured = new ArrayList<>();
-        for (boolean quic : new boolean[] {false, true}) {
-            List<String> seed = List.of();
-            for (int i = 0; i < Integer.parseInt(args[0]); i++) {
-                GossipNode peer = node("peer" + i, credentials, quic)
-                        .eventLoops(loops)
-                        .eventExecutor(events)
-                        .start();
-                peer.serf().join(seed).join();
-                seed = List.of(peer.advertisedAddress().toString());
-                Thread.sleep(100);
-            }
-            measured.add(new ProcessBuilder(
-                            Path.of(System.getProperty("java.home"), "bin", "java")
-                                    .toString(),
-                            "-Xms64m",
-                            "-Xmx64m",
-                            "-XX:+AlwaysPreTouch",
-                            "-XX:+UseSerialGC",
-                            "-cp",
-                            System.getProperty("java.class.path"),
-                            Measured.class.getName(),
-                            file.toString(),
-                            String.valueOf(quic),
-                            seed.get(0),
-                            args[1])
-                    .inheritIO());
+        Path certificate = Files.createTempFile("gossip", ".p12");
+        new Authority("cluster").issue("node").save(certificate);
+        List<Process> measured = new ArrayList<>();
+        for (int peers : new int[] {29, 299}) {
+            measured.add(startCluster(certificate, peers, false));
+            measured.add(startCluster(certificate, peers, true));
         }
-        System.out.println("| | live peers | declared dead | connections | heap | resident | CPU in each minute |");
-        for (Process process : List.of(measured.get(0).start(), measured.get(1).start())) {
-            process.waitFor();
+        Files.delete(certificate);
+        Thread.sleep(60_000);
+        for (Process process : measured) {
+            process.getOutputStream().close();
         }
-        Files.delete(file);
+        System.out.println("| | live peers | connections | heap | resident | CPU in each minute |");
+        for (Process process : measured) {
+            System.out.println(process.inputReader().readLine());
+        }
         System.exit(0);
+    }
+
+    @SuppressWarnings("FutureReturnValueIgnored") // the row shows whether the peers stay alive
+    private static Process startCluster(Path certificate, int size, boolean quic) throws Exception {
+        Process measured = new ProcessBuilder(
+                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                        "-Xms64m",
+                        "-Xmx64m",
+                        "-XX:+AlwaysPreTouch",
+                        "-XX:+UseSerialGC",
+                        "-XX:TieredStopAtLevel=1",
+                        "-cp",
+                        System.getProperty("java.class.path"),
+                        Measured.class.getName(),
+                        certificate.toString(),
+                        String.valueOf(quic))
+                .redirectError(ProcessBuilder.Redirect.INHERIT)
+                .start();
+        List<String> seed = List.of(measured.inputReader().readLine());
+        Credentials credentials = Authority.Identity.load(certificate).credentials();
+        NettyEventLoops loops = new NettyEventLoops("peers", 1);
+        ScheduledExecutorService executor = Executors.newSingleThreadScheduledExecutor();
+        List<Memberlist> peers = new ArrayList<>();
+        for (int i = 0; i < size; i++) {
+            Memberlist peer = node("peer" + i, credentials, quic)
+                    .eventLoops(loops)
+                    .eventExecutor(executor)
+                    .memberlist(settings -> settings.probeInterval(Duration.ZERO)
+                            .gossipInterval(Duration.ZERO)
+                            .pushPullInterval(Duration.ZERO))
+                    .startMemberlist(CompositeDelegate.none())
+                    .memberlist();
+            peer.join(seed).join();
+            peer.join(seed).join(); // now that the seed is a member, this opens the connection
+            peers.add(peer);
+        }
+        Address address = peers.get(0).member("measured").orElseThrow().address();
+        AtomicInteger turn = new AtomicInteger();
+        executor.scheduleAtFixedRate(
+                () -> peers.get(turn.getAndIncrement() % size).ping("measured", address), 1, 1, TimeUnit.SECONDS);
+        return measured;
     }
 
     private static GossipBuilder node(String name, Credentials credentials, boolean quic) {
@@ -106,28 +128,23 @@ public final class QuicCost {
         }
 
         /**
-         * Joins, waits and prints a row.
+         * Prints its address, and measures once its input has ended.
          *
-         * @param args the file of the certificate, whether to use QUIC, the seed, and the seconds to wait
+         * @param args the file of the certificate, and whether to use QUIC
          * @throws Exception if the node does not start
          */
         public static void main(String[] args) throws Exception {
             boolean quic = Boolean.parseBoolean(args[1]);
             Measured metrics = new Measured();
-            AtomicInteger failures = new AtomicInteger();
-            GossipNode node = node(
+            Memberlist node = node(
                             "measured",
                             Authority.Identity.load(Path.of(args[0])).credentials(),
                             quic)
-                    .seeds(args[2])
                     .metrics(metrics)
-                    .onEvent(event -> {
-                        if (event instanceof MemberEvent change && change.type() == MemberEvent.Type.FAILED) {
-                            failures.incrementAndGet();
-                        }
-                    })
-                    .start();
-            Thread.sleep(1_000 * Long.parseLong(args[3]));
+                    .startMemberlist(CompositeDelegate.none())
+                    .memberlist();
+            System.out.println(node.self().address());
+            System.in.readAllBytes();
             List<Long> millis = new ArrayList<>();
             for (int minute = 0; minute < MINUTES; minute++) {
                 Duration before = cpu();
@@ -137,13 +154,9 @@ public final class QuicCost {
             System.gc();
             System.out.println(String.format(
                     Locale.ROOT,
-                    "| %s | %d | %d | %d | %.1f MB | %.0f MB | %s ms |",
+                    "| %s | %d | %d | %.1f MB | %.0f MB | %s ms |",
                     quic ? "QUIC" : "UDP and TCP",
-                    node.serf().members().stream()
-                                    .filter(member -> member.status() == MemberStatus.ALIVE)
-                                    .count()
-                            - 1,
-                    failures.get(),
+                    node.members().size() - 1,
                     metrics.connections,
                     ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getUsed() / 1e6,
                     residentBytes() / 1e6,
