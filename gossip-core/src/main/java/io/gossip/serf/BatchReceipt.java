@@ -12,7 +12,7 @@ import io.gossip.wire.WireOutput;
  *
  * @param from name of the member that has received it
  * @param number the batch
- * @param oldest that member has ignored events before this Lamport time
+ * @param oldest that member may have dropped events before this Lamport time
  */
 record BatchReceipt(String from, long number, long oldest) implements SerfMessage {
 

@@ -56,11 +56,12 @@ final class Delivery {
         completeIfConfirmed();
     }
 
-    /** A member has confirmed the events, but may have ignored them as too old. */
+    /** A member has confirmed the events, but may have dropped them. */
     void confirmedBy(BatchReceipt receipt) {
         if (Long.compareUnsigned(time, receipt.oldest()) < 0) {
             failedFor(
-                    receipt.from(), "has ignored the user event if it came late: it had received too many newer ones");
+                    receipt.from(),
+                    "may have dropped the user event: too many were waiting for a listener, or it arrived after too many newer ones");
         }
     }
 

@@ -171,20 +171,15 @@ final class DirectBroadcasts {
     }
 
     /**
-     * Confirms a batch that another member has sent.
+     * Confirms a batch of another member, after its events have been handled.
      *
-     * @param oldest see {@link UserEvents#oldest}
-     * @return false if this node cannot take it now: the author will send it again
+     * @param oldest see {@link UserEvents#keptSince}
      */
-    boolean accept(Batch batch, long oldest) {
-        if (isBusy()) {
-            return false;
-        }
+    void confirm(Batch batch, long oldest) {
         MemberRow author = members.get(batch.from());
         if (author != null) {
             node().sendBestEffort(author.node().address(), new BatchReceipt(selfName, batch.number(), oldest).encode());
         }
-        return true;
     }
 
     /** Handles the confirmation by another member. */

@@ -49,7 +49,7 @@ final class LamportWindow<T> {
     }
 
     /** The earliest time whose entries are still remembered. */
-    long oldest(LamportClock clock) {
+    private long oldest(LamportClock clock) {
         long start = start(clock.time(), size);
         return isBefore(start, firstTime) ? firstTime : start;
     }
@@ -72,6 +72,11 @@ final class LamportWindow<T> {
         }
         bytes += bytes(thing);
         return seen.computeIfAbsent(time, now -> new LinkedHashSet<>()).add(thing);
+    }
+
+    /** Whether an entry is remembered. */
+    boolean contains(long time, T thing) {
+        return seen.getOrDefault(time, Set.of()).contains(thing);
     }
 
     /** Whether there are entries of that time. */

@@ -17,7 +17,7 @@ import org.slf4j.LoggerFactory;
  *
  * @param <T> what the listeners receive
  */
-final class MessageListeners<T> implements Consumer<T> {
+final class MessageListeners<T> {
 
     private static final Logger log = LoggerFactory.getLogger(MessageListeners.class);
 
@@ -55,7 +55,7 @@ final class MessageListeners<T> implements Consumer<T> {
     void catchUp() {
         List<T> messages = List.copyOf(early);
         early.clear();
-        messages.forEach(this);
+        messages.forEach(this::accept);
     }
 
     /** Whether many messages wait, so that no further ones should be requested. */
@@ -73,9 +73,12 @@ final class MessageListeners<T> implements Consumer<T> {
         waiting.decrementAndGet();
     }
 
-    /** Must be called on the event loop. */
-    @Override
-    public void accept(T message) {
+    /**
+     * Passes a message on. Must be called on the event loop.
+     *
+     * @return false if it was dropped because too many wait
+     */
+    boolean accept(T message) {
         if (listeners.isEmpty()) {
             if (early.size() < mostEarly) {
                 early.add(message);
@@ -84,15 +87,16 @@ final class MessageListeners<T> implements Consumer<T> {
                         mostEarly,
                         "the application has not called Serf.onEvent yet; if it needs no events, let it pass a"
                                 + " listener that does nothing");
+                return false;
             }
-            return;
+            return true;
         }
         if (!early.isEmpty()) {
             catchUp();
         }
         if (waiting.get() >= most) {
             drop(most, "the application is too slow");
-            return;
+            return false;
         }
         began();
         outbox.run(() -> {
@@ -101,6 +105,7 @@ final class MessageListeners<T> implements Consumer<T> {
                 outbox.userCode().run("A listener", () -> listener.accept(message));
             }
         });
+        return true;
     }
 
     private void drop(int queued, String why) {

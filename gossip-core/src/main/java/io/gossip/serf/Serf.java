@@ -401,8 +401,8 @@ public final class Serf implements AutoCloseable {
      * @return completes when all members have confirmed the event, apart from those that have left or failed; or, if Go's serf agents are
      *     members or there are more than 256 members, when it has been gossiped often enough to reach all. Fails with a
      *     {@link TimeoutException} if it was not, or if a live member does not get it, because it confirms nothing for a minute, lacks
-     *     4,096 other events, or has received too many newer ones; the message names the member, and others may have the event. Fails with
-     *     an {@link IllegalArgumentException} if it is too long, with a
+     *     4,096 other events, has received too many newer ones, or has too many waiting for a listener; the message names the member,
+     *     and others may have the event. Fails with an {@link IllegalArgumentException} if it is too long, with a
      *     {@link RejectedExecutionException} if {@link SerfConfig#maxQueueDepth()} events are waiting to be sent, and
      *     with an {@link IllegalStateException} if this node is leaving, has left or is closed
      */

@@ -117,8 +117,9 @@ final class SerfDelegate implements NodeDelegate {
         } else if (message instanceof Relay relay) {
             relay(relay);
         } else if (message instanceof Batch batch) {
-            if (direct.accept(batch, userEvents.oldest())) {
+            if (!direct.isBusy()) { // else its author sends it again
                 receiveAll(batch.messages());
+                direct.confirm(batch, userEvents.keptSince());
             }
         } else if (message instanceof BatchReceipt receipt) {
             direct.confirmed(receipt);
@@ -128,12 +129,16 @@ final class SerfDelegate implements NodeDelegate {
     /** The author has sent the events to all members that it knows. Only members that read no batches need gossip. */
     private void receiveAll(List<Bytes> messages) throws WireException {
         boolean gossip = !direct.reachesAll();
+        List<WireException> refused = new ArrayList<>();
         for (Bytes payload : messages) {
             SerfMessage message = payload.isEmpty() ? null : SerfMessage.decode(payload);
             if (!(message instanceof UserEventMessage event)) {
                 throw new WireException(Reason.MALFORMED, "a batch with something other than events");
             }
-            passOn(Broadcasts.Kind.EVENT, payload, userEvents.receive(event) && gossip);
+            merge(refused, () -> passOn(Broadcasts.Kind.EVENT, payload, userEvents.receive(event) && gossip));
+        }
+        if (!refused.isEmpty()) {
+            throw refused.get(0);
         }
     }
 
@@ -223,7 +228,7 @@ final class SerfDelegate implements NodeDelegate {
         }
     }
 
-    /** A part of a push/pull. */
+    /** A part of a push/pull or of a batch. */
     private interface Part {
         void merge() throws WireException;
     }

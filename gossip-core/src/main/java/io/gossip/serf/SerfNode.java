@@ -533,9 +533,9 @@ public final class SerfNode {
         });
     }
 
-    private void received(UserEvent event) {
+    private boolean received(UserEvent event) {
         metrics().userEventReceived();
-        listeners.events.accept(event);
+        return listeners.events.accept(event);
     }
 
     private void received(QueryMessage query, Consumer<QueryMessage> application) {

@@ -10,7 +10,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -38,18 +38,20 @@ final class UserEvents {
     private final int buffer;
     private final LamportWindow<PushPullState.Event> seen;
     private final LogLimiter limiter;
-    private final Consumer<UserEvent> application;
+    private final Predicate<UserEvent> application;
 
     /** Events before this time are older than this node's membership. */
     private long firstTime;
+
+    private long keptSince;
 
     /**
      * Creates the state of one node.
      *
      * @param buffer see {@link SerfConfig.Builder#eventBuffer}
-     * @param application receives each event once
+     * @param application receives each event once; returns false if it has no room for it
      */
-    UserEvents(int buffer, LogLimiter limiter, Consumer<UserEvent> application) {
+    UserEvents(int buffer, LogLimiter limiter, Predicate<UserEvent> application) {
         this.buffer = buffer;
         this.seen = new LamportWindow<>(buffer * LONGER, PushPullState.Event::length);
         this.limiter = limiter;
@@ -109,6 +111,7 @@ final class UserEvents {
             return false;
         }
         if (seen.isTooOld(event.time(), clock)) {
+            dropped(event);
             limiter.log(
                     "old event",
                     "",
@@ -121,10 +124,21 @@ final class UserEvents {
             return false;
         }
         if (!seen.add(event.time(), remembered(event))) {
+            if (!seen.contains(event.time(), remembered(event))) {
+                dropped(event);
+            }
             return false;
         }
-        application.accept(new UserEvent(event.name(), event.payload(), event.time(), event.coalesce()));
+        if (!application.test(new UserEvent(event.name(), event.payload(), event.time(), event.coalesce()))) {
+            dropped(event);
+        }
         return true;
+    }
+
+    private void dropped(UserEventMessage event) {
+        if (Long.compareUnsigned(event.time(), keptSince) >= 0) {
+            keptSince = event.time() + 1;
+        }
     }
 
     private static PushPullState.Event remembered(UserEventMessage event) {
@@ -136,9 +150,9 @@ final class UserEvents {
         return seen.remembers(time);
     }
 
-    /** Events before this time are ignored, because this node cannot tell whether it has received them. */
-    long oldest() {
-        return seen.oldest(clock);
+    /** No event of this time or a later one has been dropped, whether for its age or for lack of room. */
+    long keptSince() {
+        return keptSince;
     }
 
     /** The last events, for a push/pull. */

@@ -13,7 +13,9 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -131,6 +133,25 @@ class RestartTest {
         listen(c);
         assertThat(received).hasSize(1_024).contains("0");
         assertThat(dropped).hasValue(76);
+    }
+
+    @Test
+    void aSenderLearnsThatAMemberWithoutAListenerKeepsNoMoreEvents() {
+        List.of(a, b).forEach(node -> node.onEvent(event -> {}));
+        List<CompletableFuture<Void>> kept = IntStream.range(0, 1_024)
+                .mapToObj(i -> a.sendEvent("event", ascii("" + i)))
+                .toList();
+        cluster.time.advance(SOON);
+        CompletableFuture<Void> dropped = a.sendEvent("event", ascii("dropped"));
+        cluster.time.advance(SOON);
+        listen(c);
+        CompletableFuture<Void> later = a.sendEvent("event", ascii("later"));
+        cluster.time.advance(SOON);
+
+        assertThat(kept).allSatisfy(future -> assertThat(future).isCompleted());
+        assertThat(dropped).failsWithin(Duration.ZERO).withThrowableThat().withMessageContaining("c may have dropped");
+        assertThat(later).isCompleted();
+        assertThat(received).hasSize(1_025).endsWith("later");
     }
 
     @Test

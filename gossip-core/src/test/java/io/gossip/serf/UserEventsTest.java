@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 
 class UserEventsTest {
 
-    private final UserEvents events = new UserEvents(8, new LogLimiter(new VirtualTime().eventLoop()), event -> {});
+    private final UserEvents events = new UserEvents(8, new LogLimiter(new VirtualTime().eventLoop()), event -> true);
 
     @Test
     void passesOnWhatIsNewAndOnlyOnce() throws WireException {
@@ -52,6 +52,20 @@ class UserEventsTest {
     }
 
     @Test
+    void anEventCountsAsDroppedIfItIsTooOldOrFindsNoRoomButNotIfItIsADuplicate() throws WireException {
+        for (int i = 0; i < 1_024; i++) {
+            receive(200, "deploy", "v" + i);
+        }
+        receive(200, "deploy", "v0");
+        assertThat(events.keptSince()).isZero();
+        receive(72, "deploy", "too old");
+        assertThat(events.keptSince()).isEqualTo(73);
+        receive(200, "deploy", "one too many");
+        receive(71, "deploy", "too old");
+        assertThat(events.keptSince()).isEqualTo(201);
+    }
+
+    @Test
     void remembersEventsForPushPulls() throws WireException {
         receive(3, "deploy", "v1");
         receive(3, "deploy", "v2");
@@ -78,7 +92,7 @@ class UserEventsTest {
 
     @Test
     void whatIsRememberedStaysFarBelowWhatAPushPullMayCarry() throws WireException {
-        UserEvents many = new UserEvents(512, new LogLimiter(new VirtualTime().eventLoop()), event -> {});
+        UserEvents many = new UserEvents(512, new LogLimiter(new VirtualTime().eventLoop()), event -> true);
         for (int i = 0; i < 5000; i++) {
             many.receive(new UserEventMessage(1 + i / 10, "event " + i, ascii("x".repeat(9000)), false));
         }
