@@ -20,7 +20,7 @@ final class Delivery {
     long sentNanos;
 
     /** The Lamport time of the first event. */
-    private final long time;
+    final long time;
 
     private final List<Consumer<@Nullable String>> finished = new ArrayList<>();
 

@@ -46,6 +46,13 @@ final class DirectBroadcasts {
     private final EventLoop loop;
     private final Members members;
     private final long intervalNanos;
+
+    /**
+     * How many Lamport steps a new event may be ahead of an unconfirmed packet, so that a lost packet is not too old when it is repeated. A
+     * quarter of what members remember leaves room for other authors.
+     */
+    private final long longestLead;
+
     private final BooleanSupplier busy;
     private final Runnable onRoom;
     private final int overhead;
@@ -80,6 +87,7 @@ final class DirectBroadcasts {
         this.loop = loop;
         this.members = members;
         this.intervalNanos = config.memberlist().gossip().interval().toNanos();
+        this.longestLead = (long) config.eventBuffer() * UserEvents.LONGER / 4;
         this.busy = busy;
         this.onRoom = onRoom;
         this.overhead = Batch.overhead(selfName);
@@ -110,8 +118,11 @@ final class DirectBroadcasts {
         return present <= MOST_MEMBERS && intervalNanos > 0;
     }
 
-    /** Whether further messages can be sent now. */
-    boolean hasRoom() {
+    /** Whether an event with this Lamport time can be sent now. */
+    boolean hasRoom(long time) {
+        if (!inFlight.isEmpty() && time - inFlight.values().iterator().next().time >= longestLead) {
+            return false;
+        }
         return inFlight.size() < Math.max(1, MOST_PACKETS / Math.max(1, members.size())) && longOnes < MOST_LONG;
     }
 

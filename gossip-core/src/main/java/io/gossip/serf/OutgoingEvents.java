@@ -93,12 +93,12 @@ final class OutgoingEvents {
                 });
                 return;
             }
+            long time = events.clock().time();
             boolean directly = direct.reachesAll();
-            if (directly ? !direct.hasRoom() : isGossipBusy()) {
+            if (directly ? !direct.hasRoom(time) : isGossipBusy()) {
                 return;
             }
             Event event = waiting.remove();
-            long time = events.clock().time();
             Bytes message = events.create(event.name, event.payload, event.coalesce);
             if (directly) {
                 direct.add(time, message, event.sent);

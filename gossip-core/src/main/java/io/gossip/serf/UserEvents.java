@@ -32,7 +32,7 @@ final class UserEvents {
      * How much longer events are remembered than they are sent in push/pulls. A member that was frozen gets what it has missed from several
      * senders in any order.
      */
-    private static final int LONGER = 16;
+    static final int LONGER = 16;
 
     private final LamportClock clock = new LamportClock();
     private final int buffer;

@@ -128,6 +128,23 @@ class DirectBroadcastsTest {
     }
 
     @Test
+    void aFastSenderWaitsSoThatALostEventDoesNotBecomeTooOld() {
+        start(3);
+        cluster.net.setLoss(1);
+        List<CompletableFuture<Void>> sent = new ArrayList<>(send(1));
+        cluster.time.advance(Duration.ofMillis(1));
+        cluster.net.setLoss(0);
+        while (sent.size() < 12_000) {
+            List<CompletableFuture<Void>> next = send(1_000, sent.size());
+            sent.addAll(next);
+            cluster.await(Duration.ofSeconds(5), next.get(999)::isDone);
+        }
+        cluster.time.advance(Duration.ofSeconds(5));
+        assertAllSucceeded(sent);
+        assertAllReceived(sent.size());
+    }
+
+    @Test
     void othersForwardEventsToAMemberThatTheAuthorDoesNotReach() {
         start(4);
         cluster.net.block(
@@ -192,14 +209,11 @@ class DirectBroadcastsTest {
     @Test
     void eventsThatWaitForGossipAreSentWhenTheLastAgentIsGone() {
         start(3);
-        cluster.startLikeGo("go", 9, 1);
-        cluster.await(
-                Duration.ofSeconds(5),
-                () -> nodes.stream().allMatch(node -> node.members().size() == 4));
+        startAgent();
         List<CompletableFuture<Void>> sent = send(4_000);
         cluster.kill("go");
         cluster.time.advance(Duration.ofMinutes(2));
-        assertThat(sent).allMatch(future -> future.isDone() && !future.isCompletedExceptionally());
+        assertAllSucceeded(sent);
         assertAllReceived(4_000);
     }
 
@@ -234,6 +248,15 @@ class DirectBroadcastsTest {
         cluster.time.advance(Duration.ofSeconds(5));
     }
 
+    /** Returns the messages that the agent receives. */
+    private List<Bytes> startAgent() {
+        List<Bytes> messages = cluster.startLikeGo("go", 9, 1);
+        cluster.await(
+                Duration.ofSeconds(5),
+                () -> nodes.stream().allMatch(node -> node.member("go").isPresent()));
+        return messages;
+    }
+
     private List<String> listen(String name, Serf node) {
         List<String> events = new ArrayList<>();
         received.put(name, events);
@@ -242,7 +265,11 @@ class DirectBroadcastsTest {
     }
 
     private List<CompletableFuture<Void>> send(int count) {
-        return IntStream.range(0, count)
+        return send(count, 0);
+    }
+
+    private List<CompletableFuture<Void>> send(int count, int first) {
+        return IntStream.range(first, first + count)
                 .mapToObj(i -> nodes.get(0).sendEvent("tick", ascii("" + i)))
                 .toList();
     }
@@ -260,6 +287,11 @@ class DirectBroadcastsTest {
             events.forEach(lost::remove);
             assertThat(lost).as("lost by " + name).isEmpty();
         });
+    }
+
+    private static void assertAllSucceeded(List<CompletableFuture<Void>> sent) {
+        assertThat(CompletableFuture.allOf(sent.toArray(CompletableFuture[]::new)))
+                .isCompleted();
     }
 
     private void assertAllReceived(int count) {
