@@ -21,12 +21,14 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sends user events from their author straight to every member, in clusters whose members all read a {@link Batch}. Gossip is
- * limited to a few packets in each interval, and passes a message on in several steps. This way takes one, and as many packets as needed.
+ * Sends user events from their author straight to every member. Gossip is limited to a few packets in each interval, passes a message on in
+ * several steps, and can miss a member. This way takes one step, and as many packets as needed.
  *
  * <p>Members confirm each packet. One that has not done so within a gossip interval has lost it, is frozen, or has listeners that are too
  * slow. It then {@linkplain CatchUp gets what it has missed over streams}, while the others are served as before. What cannot be sent yet
  * waits in {@link OutgoingEvents}, whose limit tells the application that it is too fast.
+ *
+ * <p>Members that read no {@link Batch}, such as Go's agents, get each event in a packet of its own and confirm nothing.
  */
 final class DirectBroadcasts {
 
@@ -100,8 +102,24 @@ final class DirectBroadcasts {
         memberlist = node;
     }
 
-    /** Whether all members read batches, and are few enough. */
+    /** Whether all members get batches and confirm them, so that events need no gossip. */
     boolean reachesAll() {
+        return isUsable() && agents().isEmpty();
+    }
+
+    /** The addresses of the members that read no batches. */
+    private List<Address> agents() {
+        List<Address> agents = new ArrayList<>();
+        for (MemberRow row : members.rows()) {
+            if (members.isPresentOther(row) && !Batch.isReadBy(row)) {
+                agents.add(row.node().address());
+            }
+        }
+        return agents;
+    }
+
+    /** Whether the members are few enough, and can send confirmations to this node. */
+    boolean isUsable() {
         int present = 0;
         for (MemberRow row : members.rows()) {
             if (members.isSelf(row)) {
@@ -110,9 +128,6 @@ final class DirectBroadcasts {
                 }
             } else if (!row.isGone()) {
                 present++;
-                if (!Batch.isReadBy(row)) {
-                    return false;
-                }
             }
         }
         return present <= MOST_MEMBERS && intervalNanos > 0;
@@ -130,10 +145,10 @@ final class DirectBroadcasts {
      * Sends a message to all members.
      *
      * @param time its Lamport time
-     * @param finished receives null when all members have it, apart from those that have failed; or why one does not have it
+     * @param finished receives null when all live members that read batches have it; or why one does not have it
      */
     void add(long time, Bytes message, Consumer<@Nullable String> finished) {
-        node().metrics().messageSent(message.length());
+        agents().forEach(agent -> node().sendBestEffort(agent, message));
         int room = node().longestMessage() - overhead;
         int length = Batch.length(message);
         if (length > room) {
@@ -171,7 +186,7 @@ final class DirectBroadcasts {
     private void remember(Delivery sent) {
         sent.sentNanos = loop.nanoTime();
         if (recent.isEmpty()) {
-            known = present();
+            known = readers();
         }
         recent.add(sent);
     }
@@ -248,7 +263,6 @@ final class DirectBroadcasts {
             inFlight.put(number, sent);
         }
         checkLater();
-        // Last, because sending a packet can make room for further events, which leads here again.
         Bytes packet = new Batch(selfName, number, sent.messages).encode();
         receivers.forEach(address -> node().sendBestEffort(address, packet));
     }
@@ -275,14 +289,13 @@ final class DirectBroadcasts {
             sent.unconfirmed.clear();
             sent.completeIfConfirmed();
         }
-        Set<String> present = present();
-        for (String name : present) {
-            MemberRow row = members.get(name);
-            if (!known.contains(name) && row != null && Batch.isReadBy(row)) { // others get them with the state
+        Set<String> readers = readers();
+        for (String name : readers) {
+            if (!known.contains(name)) {
                 recent.forEach(sent -> catchUp.add(name, sent));
             }
         }
-        known = present;
+        known = readers;
         while (!recent.isEmpty() && now - recent.getFirst().sentNanos >= INTERVALS_FOR_NEWCOMERS * intervalNanos) {
             recent.removeFirst();
         }
@@ -290,14 +303,15 @@ final class DirectBroadcasts {
         onRoom.run();
     }
 
-    private Set<String> present() {
-        Set<String> present = new HashSet<>();
+    /** The names of the members that read batches. */
+    private Set<String> readers() {
+        Set<String> readers = new HashSet<>();
         for (MemberRow row : members.rows()) {
-            if (members.isPresentOther(row)) {
-                present.add(row.name);
+            if (members.isPresentOther(row) && Batch.isReadBy(row)) {
+                readers.add(row.name);
             }
         }
-        return present;
+        return readers;
     }
 
     private MemberlistNode node() {

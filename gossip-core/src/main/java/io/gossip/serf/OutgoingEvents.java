@@ -13,6 +13,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * User events of this node that wait until the cluster can take them. An event gets its Lamport time when it is sent, because receivers
  * ignore events that are much older than the newest one: Go nodes those that are more than 512 steps behind.
+ *
+ * <p>In a cluster with Go nodes, an event is both sent directly and gossiped. Gossip alone can miss a member, above all while transmissions
+ * go to one that has just died. But it makes up for lost packets to Go nodes, and slows this node to the pace at which they forward events.
  */
 final class OutgoingEvents {
 
@@ -29,6 +32,27 @@ final class OutgoingEvents {
     private static final long PAUSE_NANOS = 10_000_000;
 
     private record Event(String name, Bytes payload, boolean coalesce, Consumer<@Nullable String> sent) {}
+
+    /** Waits for two results, and then reports the first failure, if any. */
+    private static final class Both implements Consumer<@Nullable String> {
+        private final Consumer<@Nullable String> done;
+        private int pending = 2;
+        private @Nullable String failure;
+
+        private Both(Consumer<@Nullable String> done) {
+            this.done = done;
+        }
+
+        @Override
+        public void accept(@Nullable String result) {
+            if (failure == null) {
+                failure = result;
+            }
+            if (--pending == 0) {
+                done.accept(failure);
+            }
+        }
+    }
 
     private final EventLoop loop;
     private final UserEvents events;
@@ -79,31 +103,36 @@ final class OutgoingEvents {
                     most + " user events are waiting to be sent. Wait for the futures of earlier ones");
         }
         waiting.add(new Event(name, payload, coalesce, sent));
-        sendMore();
+        sendMore(node);
     }
 
     /** Sends waiting events while there is room. */
-    void sendMore() {
+    void sendMore(MemberlistNode node) {
         while (!waiting.isEmpty() && !pausing) {
             if (busy.getAsBoolean()) {
                 pausing = true;
                 loop.schedule(PAUSE_NANOS, () -> {
                     pausing = false;
-                    sendMore();
+                    sendMore(node);
                 });
                 return;
             }
             long time = events.clock().time();
-            boolean directly = direct.reachesAll();
-            if (directly ? !direct.hasRoom(time) : isGossipBusy()) {
+            boolean directly = direct.isUsable();
+            boolean byGossip = !direct.reachesAll();
+            if ((directly && !direct.hasRoom(time)) || (byGossip && isGossipBusy())) {
                 return;
             }
             Event event = waiting.remove();
             Bytes message = events.create(event.name, event.payload, event.coalesce);
+            Consumer<@Nullable String> sent = directly && byGossip ? new Both(event.sent) : event.sent;
             if (directly) {
-                direct.add(time, message, event.sent);
+                direct.add(time, message, sent);
+            }
+            if (byGossip) {
+                gossip(node, message, sent);
             } else {
-                gossip(message, event.sent);
+                node.metrics().messageSent(message.length()); // gossip counts its own messages
             }
         }
     }
@@ -112,12 +141,12 @@ final class OutgoingEvents {
         return gossiped >= GOSSIPED_AT_ONCE || (gossiped > 0 && gossip.depth(Broadcasts.Kind.EVENT) >= MOST_GOSSIPED);
     }
 
-    private void gossip(Bytes message, Consumer<@Nullable String> sent) {
+    private void gossip(MemberlistNode node, Bytes message, Consumer<@Nullable String> sent) {
         gossiped++;
         gossip.add(Broadcasts.Kind.EVENT, message, () -> {
             gossiped--;
             sent.accept(gossip.isDropping() ? DROPPED : null);
-            sendMore();
+            loop.execute(() -> sendMore(node)); // not now: a packet is being sent
         });
     }
 }

@@ -565,7 +565,7 @@ public final class SerfNode {
     }
 
     private void sendMoreEvents() {
-        outgoingEvents.sendMore();
+        outgoingEvents.sendMore(memberlist);
     }
 
     private void dismiss(String name) {

@@ -145,6 +145,56 @@ class DirectBroadcastsTest {
     }
 
     @Test
+    void aBurstReachesAllMembersOfAClusterWithAnAgentAlthoughOneHasJustDied() {
+        start(3);
+        startAgent();
+        cluster.kill("node-2");
+        received.remove("node-2");
+        List<CompletableFuture<Void>> sent = IntStream.range(0, 1_000)
+                .mapToObj(i -> nodes.get(0).sendEvent("" + i, ascii("x".repeat(100))))
+                .toList();
+        cluster.time.advance(Duration.ofMinutes(3));
+        assertAllSucceeded(sent);
+        assertAllReceived(1_000);
+    }
+
+    @Test
+    void aBurstReachesAnAgentAlthoughOtherMembersHaveJustDied() {
+        start(8);
+        List<Bytes> atAgent = startAgent();
+        IntStream.range(1, 8).forEach(i -> cluster.kill("node-" + i));
+        List<CompletableFuture<Void>> sent = send(1_000);
+        cluster.time.advance(Duration.ofMinutes(3));
+        assertAllSucceeded(sent);
+        assertThat(Set.copyOf(atAgent))
+                .noneMatch(message -> message.at(0) == Batch.TYPE)
+                .filteredOn(message -> message.at(0) == UserEventMessage.TYPE)
+                .hasSize(1_000);
+    }
+
+    @Test
+    void aSenderLearnsThatAMemberHasDroppedEventsInAClusterWithAnAgent() {
+        start(3);
+        startAgent();
+        cluster.dispatcher("node-2").block();
+        List<CompletableFuture<Void>> sent = send(1_500);
+        cluster.time.advance(Duration.ofSeconds(40));
+        cluster.dispatcher("node-2").unblock();
+        cluster.time.advance(Duration.ofMinutes(1));
+        assertThat(sent).allMatch(CompletableFuture::isDone);
+        assertConfirmedEventsWereReceived(sent);
+    }
+
+    @Test
+    void anAgentSlowsTheSenderToThePaceOfGossip() {
+        start(3);
+        startAgent();
+        send(BURST);
+        cluster.time.advance(Duration.ofSeconds(1));
+        assertThat(received.get("node-1").size()).isBetween(32, 512);
+    }
+
+    @Test
     void othersForwardEventsToAMemberThatTheAuthorDoesNotReach() {
         start(4);
         cluster.net.block(
@@ -218,7 +268,7 @@ class DirectBroadcastsTest {
     }
 
     @Test
-    void isUsedOnlyIfAllMembersReadBatches() {
+    void replacesGossipOnlyIfAllMembersReadBatches() {
         LifecycleRig rig = new LifecycleRig();
         DirectBroadcasts direct = new DirectBroadcasts(
                 rig.config,
