@@ -132,3 +132,8 @@ func (c *cluster) stop() {
 	}
 	stopping.Wait()
 }
+
+// settle waits until the traffic of the joins has ended.
+func (c *cluster) settle() {
+	time.Sleep(2*time.Second + time.Duration(len(c.nodes))*100*time.Millisecond)
+}

@@ -76,7 +76,7 @@ func news(name string, nodes, tries int, tell func(node, string) error) {
 		record(name, nodes, 0, notJoined, 1)
 		return
 	}
-	time.Sleep(10 * time.Second)
+	c.settle()
 	for attempt := range tries {
 		time.Sleep(1500*time.Millisecond + rand.N(400*time.Millisecond)) // the last news is through
 		value := fmt.Sprintf("%s-%03d-%s", name, attempt, strings.Repeat("x", 90))

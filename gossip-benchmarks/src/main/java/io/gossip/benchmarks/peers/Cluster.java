@@ -14,7 +14,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** The nodes of one cluster in this process, joined all at once through the first of them. */
+/** The nodes of one cluster in this process, joined through the first of them. */
 final class Cluster {
 
     /** Meaning: it did not happen within the limit. */
@@ -22,6 +22,7 @@ final class Cluster {
 
     private static final AtomicInteger nextPort = new AtomicInteger(20_000);
     private static final int JOIN_LIMIT_SECONDS = 180;
+    private static final int GROWTH_LIMIT_SECONDS = 45;
 
     private final Peer peer;
     private final List<Member> members = new ArrayList<>();
@@ -44,6 +45,24 @@ final class Cluster {
     static Cluster start(Peer peer, int size) throws Exception {
         Cluster cluster = new Cluster(peer);
         cluster.joinAll(size);
+        return cluster;
+    }
+
+    /**
+     * Starts the nodes one after another, and waits until the traffic of their joins has ended. Some libraries form several groups if all
+     * nodes start at once.
+     */
+    static Cluster startSettled(Peer peer, int size) throws Exception {
+        Cluster cluster = new Cluster(peer);
+        cluster.members.add(cluster.start(freePort(), 0));
+        long start = System.nanoTime();
+        while (cluster.members.size() < size && secondsSince(start) < GROWTH_LIMIT_SECONDS) {
+            cluster.add();
+        }
+        if (await(GROWTH_LIMIT_SECONDS - (int) secondsSince(start), () -> cluster.isComplete(size))) {
+            cluster.joinSeconds = secondsSince(start);
+            Thread.sleep(2_000 + 100L * size);
+        }
         return cluster;
     }
 

@@ -22,12 +22,11 @@ record NewsScenario(Peer peer, Records records, String name, News news) implemen
     @Override
     public void run(int nodes, int tries) throws Exception {
         Random random = new Random();
-        Cluster cluster = Cluster.start(peer, nodes);
+        Cluster cluster = Cluster.startSettled(peer, nodes);
         if (!cluster.joined()) {
             records.add(name, nodes, 0, Records.NOT_JOINED, 1);
             return;
         }
-        Thread.sleep(10_000);
         for (int attempt = 0; attempt < tries; attempt++) {
             Thread.sleep(1_500 + random.nextInt(400)); // the last news is through
             String value = String.format("%s-%03d-%s", name, attempt, "x".repeat(90));
@@ -46,6 +45,5 @@ record NewsScenario(Peer peer, Records records, String name, News news) implemen
             double perNodeSecond = (Meter.loopbackPackets() - packets) / nodes / Cluster.secondsSince(start);
             records.add(name, nodes, attempt, "packets_per_node_s", perNodeSecond);
         }
-        cluster.stop();
     }
 }
