@@ -66,6 +66,7 @@ public final class JGroupsPeer implements Peer {
         transport.setBindAddress(loopback);
         transport.setBindPort(port);
         transport.setPortRange(0);
+        transport.getDiagnosticsHandler().setPortRange(1_000); // the default has room for 51 nodes on one host
         TCPPING discovery = channel.getProtocolStack().findProtocol(TCPPING.class);
         if (discovery != null) {
             discovery.setInitialHosts(List.of(new InetSocketAddress(loopback, first)));
