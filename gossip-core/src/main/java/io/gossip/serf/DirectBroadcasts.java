@@ -21,12 +21,14 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sends user events from their author straight to every member, in clusters whose members all read a {@link Batch}. Gossip is
- * limited to a few packets in each interval, and passes a message on in several steps. This way takes one, and as many packets as needed.
+ * Sends user events from their author straight to every member. Gossip is limited to a few packets in each interval, passes a message on in
+ * several steps, and can miss a member. This way takes one step, and as many packets as needed.
  *
  * <p>Members confirm each packet. One that has not done so within a gossip interval has lost it, is frozen, or has listeners that are too
  * slow. It then {@linkplain CatchUp gets what it has missed over streams}, while the others are served as before. What cannot be sent yet
  * waits in {@link OutgoingEvents}, whose limit tells the application that it is too fast.
+ *
+ * <p>Members that read no {@link Batch}, such as Go's agents, get each event in a packet of its own and confirm nothing.
  */
 final class DirectBroadcasts {
 
@@ -46,6 +48,13 @@ final class DirectBroadcasts {
     private final EventLoop loop;
     private final Members members;
     private final long intervalNanos;
+
+    /**
+     * How many Lamport steps a new event may be ahead of an unconfirmed packet, so that a lost packet is not too old when it is repeated. A
+     * quarter of what members remember leaves room for other authors.
+     */
+    private final long longestLead;
+
     private final BooleanSupplier busy;
     private final Runnable onRoom;
     private final int overhead;
@@ -80,6 +89,7 @@ final class DirectBroadcasts {
         this.loop = loop;
         this.members = members;
         this.intervalNanos = config.memberlist().gossip().interval().toNanos();
+        this.longestLead = (long) config.eventBuffer() * UserEvents.LONGER / 4;
         this.busy = busy;
         this.onRoom = onRoom;
         this.overhead = Batch.overhead(selfName);
@@ -92,8 +102,24 @@ final class DirectBroadcasts {
         memberlist = node;
     }
 
-    /** Whether all members read batches, and are few enough. */
+    /** Whether all members get batches and confirm them, so that events need no gossip. */
     boolean reachesAll() {
+        return isUsable() && agents().isEmpty();
+    }
+
+    /** The addresses of the members that read no batches. */
+    private List<Address> agents() {
+        List<Address> agents = new ArrayList<>();
+        for (MemberRow row : members.rows()) {
+            if (members.isPresentOther(row) && !Batch.isReadBy(row)) {
+                agents.add(row.node().address());
+            }
+        }
+        return agents;
+    }
+
+    /** Whether the members are few enough, and can send confirmations to this node. */
+    boolean isUsable() {
         int present = 0;
         for (MemberRow row : members.rows()) {
             if (members.isSelf(row)) {
@@ -102,16 +128,16 @@ final class DirectBroadcasts {
                 }
             } else if (!row.isGone()) {
                 present++;
-                if (!Batch.isReadBy(row)) {
-                    return false;
-                }
             }
         }
         return present <= MOST_MEMBERS && intervalNanos > 0;
     }
 
-    /** Whether further messages can be sent now. */
-    boolean hasRoom() {
+    /** Whether an event with this Lamport time can be sent now. */
+    boolean hasRoom(long time) {
+        if (!inFlight.isEmpty() && time - inFlight.values().iterator().next().time >= longestLead) {
+            return false;
+        }
         return inFlight.size() < Math.max(1, MOST_PACKETS / Math.max(1, members.size())) && longOnes < MOST_LONG;
     }
 
@@ -119,10 +145,10 @@ final class DirectBroadcasts {
      * Sends a message to all members.
      *
      * @param time its Lamport time
-     * @param finished receives null when all members have it, apart from those that have failed; or why one does not have it
+     * @param finished receives null when all live members that read batches have it; or why one does not have it
      */
     void add(long time, Bytes message, Consumer<@Nullable String> finished) {
-        node().metrics().messageSent(message.length());
+        agents().forEach(agent -> node().sendBestEffort(agent, message));
         int room = node().longestMessage() - overhead;
         int length = Batch.length(message);
         if (length > room) {
@@ -160,7 +186,7 @@ final class DirectBroadcasts {
     private void remember(Delivery sent) {
         sent.sentNanos = loop.nanoTime();
         if (recent.isEmpty()) {
-            known = present();
+            known = readers();
         }
         recent.add(sent);
     }
@@ -171,20 +197,15 @@ final class DirectBroadcasts {
     }
 
     /**
-     * Confirms a batch that another member has sent.
+     * Confirms a batch of another member, after its events have been handled.
      *
-     * @param oldest see {@link UserEvents#oldest}
-     * @return false if this node cannot take it now: the author will send it again
+     * @param oldest see {@link UserEvents#keptSince}
      */
-    boolean accept(Batch batch, long oldest) {
-        if (isBusy()) {
-            return false;
-        }
+    void confirm(Batch batch, long oldest) {
         MemberRow author = members.get(batch.from());
         if (author != null) {
             node().sendBestEffort(author.node().address(), new BatchReceipt(selfName, batch.number(), oldest).encode());
         }
-        return true;
     }
 
     /** Handles the confirmation by another member. */
@@ -242,7 +263,6 @@ final class DirectBroadcasts {
             inFlight.put(number, sent);
         }
         checkLater();
-        // Last, because sending a packet can make room for further events, which leads here again.
         Bytes packet = new Batch(selfName, number, sent.messages).encode();
         receivers.forEach(address -> node().sendBestEffort(address, packet));
     }
@@ -269,14 +289,13 @@ final class DirectBroadcasts {
             sent.unconfirmed.clear();
             sent.completeIfConfirmed();
         }
-        Set<String> present = present();
-        for (String name : present) {
-            MemberRow row = members.get(name);
-            if (!known.contains(name) && row != null && Batch.isReadBy(row)) { // others get them with the state
+        Set<String> readers = readers();
+        for (String name : readers) {
+            if (!known.contains(name)) {
                 recent.forEach(sent -> catchUp.add(name, sent));
             }
         }
-        known = present;
+        known = readers;
         while (!recent.isEmpty() && now - recent.getFirst().sentNanos >= INTERVALS_FOR_NEWCOMERS * intervalNanos) {
             recent.removeFirst();
         }
@@ -284,14 +303,15 @@ final class DirectBroadcasts {
         onRoom.run();
     }
 
-    private Set<String> present() {
-        Set<String> present = new HashSet<>();
+    /** The names of the members that read batches. */
+    private Set<String> readers() {
+        Set<String> readers = new HashSet<>();
         for (MemberRow row : members.rows()) {
-            if (members.isPresentOther(row)) {
-                present.add(row.name);
+            if (members.isPresentOther(row) && Batch.isReadBy(row)) {
+                readers.add(row.name);
             }
         }
-        return present;
+        return readers;
     }
 
     private MemberlistNode node() {
