@@ -124,6 +124,8 @@ class BadInputTest {
     }
 
     private void survivesMutatedGoPackets(int count) {
+        // Loads RE2/J, which would otherwise count for the first query, unless an earlier test has used it.
+        assertThat(com.google.re2j.Pattern.matches("^web", "web")).isTrue();
         Mutations mutations = new Mutations(2, goPackets);
         long heapBefore = heapInUse();
         int dropped = 0;
