@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.gossip.discovery.ServiceInstance;
+import io.gossip.memberlist.CompositeDelegate;
 import io.gossip.memberlist.JoinResult;
+import io.gossip.memberlist.NodeDelegate;
 import io.gossip.runtime.ConfigurationException;
 import io.gossip.testing.Authority;
 import io.gossip.testing.RecordedLog;
@@ -56,6 +58,33 @@ class CertifiedNodeIT {
         first.serf().sendEvent("deployed", Bytes.EMPTY).join();
         await().atMost(SOON).until(() -> heard.contains("deployed"));
         assertThat(warnings()).isEmpty();
+    }
+
+    @Test
+    void messageArrivesIfTheSenderClosesDuringTheHandshake() {
+        List<Bytes> received = new CopyOnWriteArrayList<>();
+        CompositeDelegate delegate = CompositeDelegate.none().withNode(new NodeDelegate() {
+            @Override
+            public void messageReceived(Bytes payload) {
+                received.add(payload);
+            }
+        });
+        Credentials credentials = AUTHORITY.issue("node").credentials();
+        try (GossipMemberlist sender = local("n1")
+                        .profile(Profile.LAN)
+                        .credentials(credentials)
+                        .startMemberlist(delegate);
+                GossipMemberlist receiver = local("n2")
+                        .profile(Profile.LAN)
+                        .credentials(credentials)
+                        .startMemberlist(delegate)) {
+            for (int i = 0; i < 20; i++) {
+                sender.memberlist()
+                        .sendReliable(receiver.memberlist().self().address(), Bytes.of(new byte[100]))
+                        .join();
+            }
+            await().atMost(SOON).untilAsserted(() -> assertThat(received).hasSize(20));
+        }
     }
 
     @Test

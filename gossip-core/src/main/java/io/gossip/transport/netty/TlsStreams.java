@@ -5,8 +5,10 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelOutboundHandlerAdapter;
 import io.netty.channel.ChannelPipeline;
 import io.netty.channel.ChannelPromise;
+import io.netty.channel.socket.ChannelInputShutdownEvent;
 import io.netty.channel.socket.SocketChannel;
 import io.netty.handler.ssl.SslHandler;
+import io.netty.util.concurrent.Future;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
@@ -47,6 +49,9 @@ final class TlsStreams {
         SslHandler handler = newHandler(client, timeoutMillis);
         ChannelPipeline pipeline = channel.pipeline();
         pipeline.addFirst(handler);
+        if (!client) {
+            pipeline.addFirst(new LateEnd(handler.handshakeFuture()));
+        }
         pipeline.addFirst(new LateClose());
         return handler;
     }
@@ -73,6 +78,34 @@ final class TlsStreams {
         };
         handler.setHandshakeTimeoutMillis(timeoutMillis);
         return handler;
+    }
+
+    /**
+     * A client may send its message and close while its certificate is still being checked. Netty would then discard the
+     * message, so this handler holds back the end of the input until the handshake has ended, or for a while.
+     */
+    private static final class LateEnd extends InboundHandler {
+
+        private final Future<?> handshake;
+
+        LateEnd(Future<?> handshake) {
+            this.handshake = handshake;
+        }
+
+        @Override
+        public void userEventTriggered(ChannelHandlerContext ctx, Object event) {
+            if (event != ChannelInputShutdownEvent.INSTANCE || handshake.isDone()) {
+                ctx.fireUserEventTriggered(event);
+                return;
+            }
+            Runnable passOn = () -> ctx.fireUserEventTriggered(event);
+            Future<?> abandoned = ctx.executor().schedule(passOn, NettyConnection.LINGER_NANOS, TimeUnit.NANOSECONDS);
+            handshake.addListener(ended -> {
+                if (abandoned.cancel(false)) {
+                    ctx.executor().execute(passOn);
+                }
+            });
+        }
     }
 
     /**
