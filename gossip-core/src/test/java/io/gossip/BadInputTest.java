@@ -64,6 +64,9 @@ class BadInputTest {
     /** The memory that may still be in use after all packets, in bytes. */
     private static final long MOST_HEAP = 5_000_000;
 
+    /** What loading or generating one class may allocate. */
+    private static final long BYTES_PER_CLASS = 50_000;
+
     /** After that many packets, the classes are loaded. */
     private static final int WARM_UP = 1_000;
 
@@ -124,8 +127,6 @@ class BadInputTest {
     }
 
     private void survivesMutatedGoPackets(int count) {
-        // Loads RE2/J, which would otherwise count for the first query, unless an earlier test has used it.
-        assertThat(com.google.re2j.Pattern.matches("^web", "web")).isTrue();
         Mutations mutations = new Mutations(2, goPackets);
         long heapBefore = heapInUse();
         int dropped = 0;
@@ -281,11 +282,17 @@ class BadInputTest {
         return answer.toByteArray();
     }
 
+    /** Leaves out what loading classes takes, which depends on the tests that ran before. */
     private long allocatedBy(Runnable step) {
+        long classes = loadedClasses();
         long thread = Thread.currentThread().getId();
         long before = threads.getThreadAllocatedBytes(thread);
         step.run();
-        return threads.getThreadAllocatedBytes(thread) - before;
+        return threads.getThreadAllocatedBytes(thread) - before - BYTES_PER_CLASS * (loadedClasses() - classes);
+    }
+
+    private static long loadedClasses() {
+        return ManagementFactory.getClassLoadingMXBean().getTotalLoadedClassCount();
     }
 
     private static long heapInUse() {
