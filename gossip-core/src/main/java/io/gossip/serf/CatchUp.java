@@ -26,7 +26,7 @@ final class CatchUp {
 
     private static final Logger log = LoggerFactory.getLogger(CatchUp.class);
 
-    /** How many events one stream carries: as many as listeners that are not {@linkplain MessageListeners#areBusy busy} can still take. */
+    /** How many events one stream carries. */
     private static final int MOST_IN_STREAM = 256;
 
     /** How many events are kept for a member. */

@@ -44,6 +44,20 @@ final class DirectBroadcasts {
     /** How many messages may be on their way over streams because they are too long for a batch in a packet. */
     private static final int MOST_LONG = 256;
 
+    /**
+     * How events reach the members.
+     *
+     * @param direct whether the members are few enough, and can send confirmations to this node
+     * @param agents the addresses of the members that read no batches
+     */
+    record Route(boolean direct, List<Address> agents) {
+
+        /** Whether some members confirm nothing, so that events need gossip. */
+        boolean gossip() {
+            return !direct || !agents.isEmpty();
+        }
+    }
+
     private final String selfName;
     private final EventLoop loop;
     private final Members members;
@@ -102,35 +116,22 @@ final class DirectBroadcasts {
         memberlist = node;
     }
 
-    /** Whether all members get batches and confirm them, so that events need no gossip. */
-    boolean reachesAll() {
-        return isUsable() && agents().isEmpty();
-    }
-
-    /** The addresses of the members that read no batches. */
-    private List<Address> agents() {
+    /** How events reach the current members. */
+    Route route() {
         List<Address> agents = new ArrayList<>();
-        for (MemberRow row : members.rows()) {
-            if (members.isPresentOther(row) && !Batch.isReadBy(row)) {
-                agents.add(row.node().address());
-            }
-        }
-        return agents;
-    }
-
-    /** Whether the members are few enough, and can send confirmations to this node. */
-    boolean isUsable() {
+        boolean direct = intervalNanos > 0;
         int present = 0;
         for (MemberRow row : members.rows()) {
             if (members.isSelf(row)) {
-                if (row.secret) {
-                    return false; // confirmations would go to the node that has the name
-                }
+                direct &= !row.secret; // confirmations would go to the node that has the name
             } else if (!row.isGone()) {
                 present++;
+                if (!Batch.isReadBy(row)) {
+                    agents.add(row.node().address());
+                }
             }
         }
-        return present <= MOST_MEMBERS && intervalNanos > 0;
+        return new Route(direct && present <= MOST_MEMBERS, agents);
     }
 
     /** Whether an event with this Lamport time can be sent now. */
@@ -147,8 +148,8 @@ final class DirectBroadcasts {
      * @param time its Lamport time
      * @param finished receives null when all live members that read batches have it; or why one does not have it
      */
-    void add(long time, Bytes message, Consumer<@Nullable String> finished) {
-        agents().forEach(agent -> node().sendBestEffort(agent, message));
+    void add(Route route, long time, Bytes message, Consumer<@Nullable String> finished) {
+        route.agents.forEach(agent -> node().sendBestEffort(agent, message));
         int room = node().longestMessage() - overhead;
         int length = Batch.length(message);
         if (length > room) {

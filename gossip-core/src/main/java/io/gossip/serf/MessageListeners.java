@@ -21,6 +21,9 @@ final class MessageListeners<T> {
 
     private static final Logger log = LoggerFactory.getLogger(MessageListeners.class);
 
+    /** How long to wait before asking again whether the listeners {@linkplain #areBusy are busy}. */
+    static final long PAUSE_NANOS = 10_000_000;
+
     private final List<Consumer<T>> listeners;
     private final Outbox outbox;
     private final int most;

@@ -28,9 +28,6 @@ final class OutgoingEvents {
     private static final String DROPPED = "the user event was dropped before it had been gossiped often enough, because"
             + " too many messages are waiting (Serf.queues). Some members may not have it: send it again when there are fewer";
 
-    /** How long to wait for this node's own listeners, which receive the events as well. */
-    private static final long PAUSE_NANOS = 10_000_000;
-
     private record Event(String name, Bytes payload, boolean coalesce, Consumer<@Nullable String> sent) {}
 
     /** Waits for two results, and then reports the first failure, if any. */
@@ -108,18 +105,22 @@ final class OutgoingEvents {
 
     /** Sends waiting events while there is room. */
     void sendMore(MemberlistNode node) {
+        if (waiting.isEmpty() || pausing) {
+            return;
+        }
+        DirectBroadcasts.Route route = direct.route();
+        boolean directly = route.direct();
+        boolean byGossip = route.gossip();
         while (!waiting.isEmpty() && !pausing) {
             if (busy.getAsBoolean()) {
                 pausing = true;
-                loop.schedule(PAUSE_NANOS, () -> {
+                loop.schedule(MessageListeners.PAUSE_NANOS, () -> {
                     pausing = false;
                     sendMore(node);
                 });
                 return;
             }
             long time = events.clock().time();
-            boolean directly = direct.isUsable();
-            boolean byGossip = !direct.reachesAll();
             if ((directly && !direct.hasRoom(time)) || (byGossip && isGossipBusy())) {
                 return;
             }
@@ -127,7 +128,7 @@ final class OutgoingEvents {
             Bytes message = events.create(event.name, event.payload, event.coalesce);
             Consumer<@Nullable String> sent = directly && byGossip ? new Both(event.sent) : event.sent;
             if (directly) {
-                direct.add(time, message, sent);
+                direct.add(route, time, message, sent);
             }
             if (byGossip) {
                 gossip(node, message, sent);

@@ -36,6 +36,7 @@ final class SerfDelegate implements NodeDelegate {
     private final PendingQueries pendingQueries;
     private final Broadcasts broadcasts;
     private final DirectBroadcasts direct;
+    private final IncomingBatches batches;
     private final BiConsumer<Address, Bytes> sender;
     private final Supplier<MemberlistMetrics> metrics;
 
@@ -64,6 +65,7 @@ final class SerfDelegate implements NodeDelegate {
             PendingQueries pendingQueries,
             Broadcasts broadcasts,
             DirectBroadcasts direct,
+            IncomingBatches batches,
             BiConsumer<Address, Bytes> sender,
             Supplier<MemberlistMetrics> metrics) {
         this.meta = meta;
@@ -75,6 +77,7 @@ final class SerfDelegate implements NodeDelegate {
         this.pendingQueries = pendingQueries;
         this.broadcasts = broadcasts;
         this.direct = direct;
+        this.batches = batches;
         this.sender = sender;
         this.metrics = metrics;
     }
@@ -103,8 +106,8 @@ final class SerfDelegate implements NodeDelegate {
             clock.check(intent.time());
             passOn(Broadcasts.Kind.INTENT, payload, lifecycle.leaveIntent(intent));
         } else if (message instanceof UserEventMessage event) {
-            if (!direct.isBusy()
-                    || !direct.reachesAll()) { // else it was relayed, and its author sends it until it is confirmed
+            // Without gossip, the event was relayed, and its author sends it until it is confirmed.
+            if (!direct.isBusy() || direct.route().gossip()) {
                 passOn(Broadcasts.Kind.EVENT, payload, userEvents.receive(event));
             }
         } else if (message instanceof QueryMessage query) {
@@ -117,28 +120,9 @@ final class SerfDelegate implements NodeDelegate {
         } else if (message instanceof Relay relay) {
             relay(relay);
         } else if (message instanceof Batch batch) {
-            if (!direct.isBusy()) { // else its author sends it again
-                receiveAll(batch.messages());
-                direct.confirm(batch, userEvents.keptSince());
-            }
+            batches.receive(batch);
         } else if (message instanceof BatchReceipt receipt) {
             direct.confirmed(receipt);
-        }
-    }
-
-    /** The author has sent the events to all members that it knows. Only members that read no batches need gossip. */
-    private void receiveAll(List<Bytes> messages) throws WireException {
-        boolean gossip = !direct.reachesAll();
-        List<WireException> refused = new ArrayList<>();
-        for (Bytes payload : messages) {
-            SerfMessage message = payload.isEmpty() ? null : SerfMessage.decode(payload);
-            if (!(message instanceof UserEventMessage event)) {
-                throw new WireException(Reason.MALFORMED, "a batch with something other than events");
-            }
-            merge(refused, () -> passOn(Broadcasts.Kind.EVENT, payload, userEvents.receive(event) && gossip));
-        }
-        if (!refused.isEmpty()) {
-            throw refused.get(0);
         }
     }
 
@@ -206,9 +190,7 @@ final class SerfDelegate implements NodeDelegate {
                 });
             }
         });
-        if (!direct.isBusy()) { // else the next push/pull brings them again
-            mergeEvents(refused, state.events());
-        }
+        mergeEvents(refused, state.events());
         if (!refused.isEmpty()) {
             throw refused.get(0);
         }
@@ -220,6 +202,9 @@ final class SerfDelegate implements NodeDelegate {
         ordered.sort((one, other) -> Long.compareUnsigned(one.time(), other.time()));
         for (PushPullState.Events slot : ordered) {
             for (PushPullState.Event event : slot.events()) {
+                if (direct.isBusy()) {
+                    return; // the next push/pull brings the others again
+                }
                 merge(
                         refused,
                         () -> userEvents.receive(
@@ -228,7 +213,7 @@ final class SerfDelegate implements NodeDelegate {
         }
     }
 
-    /** A part of a push/pull or of a batch. */
+    /** A part of a push/pull. */
     private interface Part {
         void merge() throws WireException;
     }

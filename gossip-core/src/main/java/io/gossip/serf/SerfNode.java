@@ -43,6 +43,7 @@ public final class SerfNode {
     private final LamportClock clock = new LamportClock();
     private final UserEvents userEvents;
     private final DirectBroadcasts direct;
+    private final IncomingBatches batches;
     private final OutgoingEvents outgoingEvents;
     private final Queries queries;
     private final PendingQueries pendingQueries;
@@ -137,6 +138,7 @@ public final class SerfNode {
                 config, loop, members, limiter, random, listeners.events::areBusy, this::sendMoreEvents);
         this.outgoingEvents = new OutgoingEvents(
                 loop, userEvents, listeners.events::areBusy, direct, broadcasts, config.maxQueueDepth());
+        this.batches = new IncomingBatches(loop, userEvents, direct, broadcasts);
         SerfDelegate delegate = new SerfDelegate(
                 () -> tags,
                 clock,
@@ -147,6 +149,7 @@ public final class SerfNode {
                 pendingQueries,
                 broadcasts,
                 direct,
+                batches,
                 outgoingQueries::send,
                 this::metrics);
         this.memberlist = new MemberlistNode(
@@ -526,6 +529,7 @@ public final class SerfNode {
         timers.values().forEach(Timer::cancel);
         pendingQueries.close();
         direct.close();
+        batches.close();
         runAll(awaitLeft);
         memberlist.shutdown(() -> {
             closed = true;

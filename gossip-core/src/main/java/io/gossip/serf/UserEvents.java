@@ -96,16 +96,22 @@ final class UserEvents {
      * @throws WireException if it is larger than any sender allows, or its time is implausible; it is then ignored
      */
     boolean receive(UserEventMessage event) throws WireException {
+        check(event);
+        return accept(event);
+    }
+
+    /** The first half of {@link #receive}. */
+    void check(UserEventMessage event) throws WireException {
         int length = remembered(event).length();
         if (length > MAX_BYTES) {
             throw new WireException(
                     Reason.TOO_LARGE, "a user event of " + length + " bytes; at most " + MAX_BYTES + " are allowed");
         }
         clock.check(event.time());
-        return accept(event);
     }
 
-    private boolean accept(UserEventMessage event) {
+    /** The second half of {@link #receive}. */
+    boolean accept(UserEventMessage event) {
         clock.witness(event.time());
         if (Long.compareUnsigned(event.time(), firstTime) < 0) {
             return false;

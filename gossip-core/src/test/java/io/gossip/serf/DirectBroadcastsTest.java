@@ -4,6 +4,7 @@ import static io.gossip.serf.Vectors.ascii;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.gossip.memberlist.MemberlistConfig;
 import io.gossip.runtime.LogLimiter;
 import io.gossip.wire.Bytes;
 import java.time.Duration;
@@ -19,6 +20,8 @@ import java.util.concurrent.TimeoutException;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** User events from their author straight to all members, in a cluster of whole nodes. */
 class DirectBroadcastsTest {
@@ -71,6 +74,31 @@ class DirectBroadcastsTest {
         cluster.dispatcher("node-2").unblock();
         cluster.time.advance(Duration.ofSeconds(30));
         assertThat(sent).allMatch(CompletableFuture::isDone);
+        assertAllReceived(3_000);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {8, 128, 1_024})
+    void slowListenersSetThePaceAndLoseNothing(int queueDepth) {
+        start(2);
+        Serf slow = cluster.start(
+                "slow",
+                9,
+                unused -> SerfConfig.builder(MemberlistConfig.lan("slow")
+                        .seeds(List.of("10.0.0.1"))
+                        .handoffQueueDepth(queueDepth)
+                        .build()));
+        listen("slow", slow);
+        cluster.time.advance(Duration.ofSeconds(5));
+        cluster.dispatcher("slow").block();
+        List<CompletableFuture<Void>> sent = send(3_000);
+        for (int turns = 10 + 3_000 / (queueDepth / 2); turns > 0; turns--) {
+            cluster.time.advance(Duration.ofMillis(50));
+            cluster.dispatcher("slow").unblock();
+            cluster.time.runUntilIdle();
+            cluster.dispatcher("slow").block();
+        }
+        assertAllSucceeded(sent);
         assertAllReceived(3_000);
     }
 
@@ -278,11 +306,11 @@ class DirectBroadcastsTest {
                 new SplittableRandom(1),
                 () -> false,
                 () -> {});
-        assertThat(direct.reachesAll()).isTrue();
+        assertThat(direct.route().gossip()).isFalse();
         rig.join("go"); // announces Go's versions
-        assertThat(direct.reachesAll()).isFalse();
+        assertThat(direct.route().gossip()).isTrue();
         rig.gone("go");
-        assertThat(direct.reachesAll()).isTrue();
+        assertThat(direct.route().gossip()).isFalse();
     }
 
     private void start(int size) {

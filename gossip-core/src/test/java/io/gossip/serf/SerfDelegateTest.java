@@ -46,6 +46,7 @@ class SerfDelegateTest {
             new PendingQueries(rig.loop, () -> {}),
             broadcasts,
             direct,
+            new IncomingBatches(rig.loop, userEvents, direct, broadcasts),
             (to, message) -> sent.add(to + " " + hex(message)),
             () -> MemberlistMetrics.NONE);
 

@@ -1,0 +1,116 @@
+package io.gossip.serf;
+
+import io.gossip.runtime.EventLoop;
+import io.gossip.runtime.Timer;
+import io.gossip.wire.Bytes;
+import io.gossip.wire.WireException;
+import java.util.ArrayDeque;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Queue;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Passes on the events of each {@link Batch} as fast as the listeners take them, and confirms the batch after its last event. Slow listeners
+ * therefore slow the author, and lose nothing.
+ *
+ * <p>Only the latest batch of each author waits here. The author repeats the others, because they are not confirmed.
+ */
+final class IncomingBatches {
+
+    /** How many bytes of events may wait, apart from the batch that is next. */
+    private static final int MOST_BYTES = 4 << 20;
+
+    private record Event(UserEventMessage message, Bytes encoded) {}
+
+    private record Waiting(Batch batch, Queue<Event> events, int bytes) {}
+
+    private final EventLoop loop;
+    private final UserEvents events;
+    private final DirectBroadcasts direct;
+    private final Broadcasts gossip;
+
+    /** By author, in the order of arrival. */
+    private final Map<String, Waiting> waiting = new LinkedHashMap<>();
+
+    private int waitingBytes;
+    private @Nullable Timer pause;
+
+    IncomingBatches(EventLoop loop, UserEvents events, DirectBroadcasts direct, Broadcasts gossip) {
+        this.loop = loop;
+        this.events = events;
+        this.direct = direct;
+        this.gossip = gossip;
+    }
+
+    /**
+     * Handles a batch.
+     *
+     * @throws WireException if it contains anything but valid events; all of it is then ignored
+     */
+    void receive(Batch batch) throws WireException {
+        Waiting arrived = decode(batch);
+        remove(batch.from());
+        if (waiting.isEmpty()
+                || (waiting.size() < DirectBroadcasts.MOST_MEMBERS && waitingBytes + arrived.bytes <= MOST_BYTES)) {
+            waiting.put(batch.from(), arrived);
+            waitingBytes += arrived.bytes;
+        }
+        deliver();
+    }
+
+    void close() {
+        if (pause != null) {
+            pause.cancel();
+        }
+    }
+
+    private Waiting decode(Batch batch) throws WireException {
+        Queue<Event> decoded = new ArrayDeque<>();
+        int bytes = 0;
+        for (Bytes encoded : batch.messages()) {
+            if (encoded.isEmpty() || !(SerfMessage.decode(encoded) instanceof UserEventMessage message)) {
+                throw new WireException(WireException.Reason.MALFORMED, "a batch with something other than events");
+            }
+            events.check(message);
+            decoded.add(new Event(message, encoded));
+            bytes += encoded.length() + LamportWindow.OVERHEAD;
+        }
+        return new Waiting(batch, decoded, bytes);
+    }
+
+    private void deliver() {
+        boolean forward = direct.route().gossip();
+        while (!waiting.isEmpty()) {
+            Waiting first = waiting.values().iterator().next();
+            while (!first.events.isEmpty()) {
+                if (direct.isBusy()) {
+                    deliverLater();
+                    return;
+                }
+                Event event = first.events.remove();
+                if (events.accept(event.message) && forward) {
+                    gossip.add(Broadcasts.Kind.EVENT, event.encoded);
+                }
+            }
+            remove(first.batch.from());
+            direct.confirm(first.batch, events.keptSince());
+        }
+    }
+
+    private void deliverLater() {
+        if (pause == null) {
+            pause = loop.schedule(MessageListeners.PAUSE_NANOS, () -> {
+                pause = null;
+                deliver();
+            });
+        }
+    }
+
+    private void remove(String author) {
+        Waiting removed = waiting.remove(author);
+        if (removed != null) {
+            waitingBytes -= removed.bytes;
+        }
+    }
+}
