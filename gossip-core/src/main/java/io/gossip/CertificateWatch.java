@@ -9,8 +9,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Logs when the certificate of this node is not valid, or is in the last tenth of its life. Neither fails the start: a
- * renewed certificate may arrive at any time.
+ * Logs when the certificate of this node is not valid, is in the last tenth of its life, or was renewed with a key that QUIC
+ * cannot use. The node keeps running: a renewed certificate may arrive at any time.
  */
 final class CertificateWatch {
 
@@ -20,12 +20,14 @@ final class CertificateWatch {
 
     private final EventLoop loop;
     private final Supplier<Credentials> credentials;
+    private final boolean quic;
     private String logged = "";
     private volatile boolean stopped;
 
-    CertificateWatch(EventLoop loop, Supplier<Credentials> credentials) {
+    CertificateWatch(EventLoop loop, Supplier<Credentials> credentials, boolean quic) {
         this.loop = loop;
         this.credentials = credentials;
+        this.quic = quic;
     }
 
     void start() {
@@ -42,14 +44,15 @@ final class CertificateWatch {
             return;
         }
         loop.schedule(INTERVAL_NANOS, this::check);
-        String problem = problem(credentials.get().certificate(), loop.calendarTime());
+        String problem = problem(credentials.get(), loop.calendarTime());
         if (!problem.isEmpty() && !problem.equals(logged)) {
             log.warn("The certificate of this node {}", problem);
         }
         logged = problem;
     }
 
-    private static String problem(X509Certificate certificate, Instant now) {
+    private String problem(Credentials current, Instant now) {
+        X509Certificate certificate = current.certificate();
         Instant from = certificate.getNotBefore().toInstant();
         Instant until = certificate.getNotAfter().toInstant();
         if (now.isBefore(from)) {
@@ -58,8 +61,12 @@ final class CertificateWatch {
         if (now.isAfter(until)) {
             return "expired at " + until + ". Other nodes reject it until it is renewed";
         }
-        return now.isAfter(until.minus(Duration.between(from, until).dividedBy(10)))
-                ? "expires at " + until + ". Renew it before then"
+        if (now.isAfter(until.minus(Duration.between(from, until).dividedBy(10)))) {
+            return "expires at " + until + ". Renew it before then";
+        }
+        return quic && !current.suitsQuic()
+                ? "has a key that QUIC cannot use, so new connections need TCP. Renew it with "
+                        + Credentials.KEYS_FOR_QUIC
                 : "";
     }
 }

@@ -21,6 +21,8 @@ import org.jspecify.annotations.Nullable;
 /** The certificate of a node, and the authorities whose certificates it accepts from other nodes. Immutable. */
 public final class Credentials {
 
+    static final String KEYS_FOR_QUIC = "an RSA key, or an EC key on the curve P-256 or P-384";
+
     private static final String PROPERTY = "credentials";
 
     private final SSLContext context;

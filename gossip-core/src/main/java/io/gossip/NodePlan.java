@@ -103,9 +103,7 @@ record NodePlan(
         }
         if (quic && credentials != null && !credentials.get().suitsQuic()) {
             throw new ConfigurationException(
-                    "quic",
-                    true,
-                    "false unless the certificate has an RSA key, or an EC key on the curve P-256 or P-384");
+                    "quic", true, "false unless the certificate has " + Credentials.KEYS_FOR_QUIC);
         }
         if (transports != null && credentials != null) {
             throw new ConfigurationException("credentials", "set", "absent with a transport of the application's own");
@@ -242,7 +240,7 @@ record NodePlan(
         warnIfUnreachable(advertised, ownAddress != OwnAddress.FIXED);
         NodeResources resources = new NodeResources(keys, local, dispatcher, loops);
         if (credentials != null) {
-            CertificateWatch watch = new CertificateWatch(loop, credentials);
+            CertificateWatch watch = new CertificateWatch(loop, credentials, quic);
             resources.onRelease(watch::stop);
             watch.start();
         }
@@ -272,11 +270,7 @@ record NodePlan(
         if (current == null) {
             return (loop, address) -> NettyTransport.bind(loop, address, limits);
         }
-        QuicConfig quicConfig = quic
-                ? new QuicConfig(
-                        () -> current.get().managers(),
-                        config.memberlist().gossip().packetSize())
-                : null;
+        QuicConfig quicConfig = quic ? new QuicConfig(() -> current.get().managers()) : null;
         return (loop, address) ->
                 NettyTransport.bind(loop, address, limits, () -> current.get().engine(), quicConfig);
     }

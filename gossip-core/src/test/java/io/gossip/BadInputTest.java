@@ -67,9 +67,6 @@ class BadInputTest {
     /** What loading or generating one class may allocate. */
     private static final long BYTES_PER_CLASS = 50_000;
 
-    /** After that many packets, the classes are loaded. */
-    private static final int WARM_UP = 1_000;
-
     /** A hundred thousand take ten seconds, the interval in which each kind of warning is logged once. */
     private static final Duration PAUSE = Duration.ofNanos(100_000);
 
@@ -137,7 +134,7 @@ class BadInputTest {
             long countedBefore = rejections.count;
             long sentBefore = sentByTarget;
 
-            sendWithinMemoryBounds(packet, i);
+            sendWithinMemoryBounds(packet);
 
             if (rejections.count - countedBefore == parts.of(packet)) {
                 dropped++;
@@ -168,7 +165,7 @@ class BadInputTest {
             byte[] before = everythingBelieved();
             long countedBefore = rejections.count;
 
-            sendWithinMemoryBounds(packet, i);
+            sendWithinMemoryBounds(packet);
 
             assertThat(rejections.count - countedBefore).as(named(packet)).isOne();
             assertThat(everythingBelieved()).as(named(packet)).isEqualTo(before);
@@ -236,7 +233,7 @@ class BadInputTest {
         return started.join();
     }
 
-    private void sendWithinMemoryBounds(byte[] packet, int number) {
+    private void sendWithinMemoryBounds(byte[] packet) {
         long allocated = allocatedBy(() -> {
             attacker.send(target.localAddress(), ByteBuffer.wrap(packet), new Transport.SendListener() {
                 @Override
@@ -249,10 +246,7 @@ class BadInputTest {
             });
             time.runUntilIdle();
         });
-        assertThat(allocated)
-                .as("allocated for %s", named(packet))
-                // The first packet of a rare kind also loads classes.
-                .isLessThan((number < WARM_UP ? 1_000_000 : 300_000) + 200L * packet.length);
+        assertThat(allocated).as("allocated for %s", named(packet)).isLessThan(300_000 + 200L * packet.length);
     }
 
     /** All members with their incarnations, all that serf knows of them, and all events. */

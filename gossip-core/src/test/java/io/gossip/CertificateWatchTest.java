@@ -16,7 +16,7 @@ class CertificateWatchTest {
     private final VirtualTime time = new VirtualTime(0);
     private final RecordedLog log = new RecordedLog();
     private Credentials current = validInHours(0, 10);
-    private final CertificateWatch watch = new CertificateWatch(time.eventLoop(), () -> current);
+    private final CertificateWatch watch = new CertificateWatch(time.eventLoop(), () -> current, true);
 
     @AfterEach
     void closeLog() {

@@ -129,6 +129,23 @@ class CertifiedNodeIT {
     }
 
     @Test
+    void rejectedNodesWarnWithinSecondsAndTheSeedNamesEachProblem() {
+        GossipNode seed = start("n1", AUTHORITY.issue("n1").credentials());
+        start("old", AUTHORITY.issueExpired("old").credentials(), seed);
+        start("stranger", OTHER.issue("stranger").credentials(AUTHORITY.certificate()), seed);
+        track(local("plain").seeds(address(seed)).start());
+        await().atMost(SOON)
+                .untilAsserted(() -> assertThat(warnings())
+                        .filteredOn(line -> line.contains("This node cannot join through " + address(seed)))
+                        .hasSize(3)
+                        .allMatch(line -> line.contains("valid certificates")));
+        assertThat(log.messages())
+                .anyMatch(line -> line.matches("Rejected a connection .* is not valid today.*"))
+                .anyMatch(line -> line.matches("Rejected a connection .* an authority that this node.*"))
+                .noneMatch(line -> line.contains("normal for the first node"));
+    }
+
+    @Test
     void renewedCertificateIsUsedWithoutARestart() {
         AtomicReference<Credentials> current =
                 new AtomicReference<>(AUTHORITY.issue("n1").credentials());

@@ -9,6 +9,7 @@ import io.gossip.micrometer.MicrometerMetrics;
 import io.gossip.runtime.ConfigurationException;
 import io.gossip.testing.Authority;
 import io.gossip.testing.Hosts;
+import io.gossip.testing.RecordedLog;
 import io.gossip.testing.UdpRelay;
 import io.gossip.wire.Bytes;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -22,6 +23,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -101,6 +103,34 @@ class QuicNodeIT {
                         .credentials(AUTHORITY.issue("n1", algorithm, bits).credentials())::start)
                 .isInstanceOf(ConfigurationException.class)
                 .hasMessageContaining("P-256");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"EC, 521", "Ed25519, 255"})
+    @Tag("slow")
+    void renewalToAKeyThatQuicCannotUseIsLoggedAndStreamsUseTcp(String algorithm, int bits) {
+        AtomicReference<Credentials> current =
+                new AtomicReference<>(AUTHORITY.issue("n1").credentials());
+        try (RecordedLog log = new RecordedLog()) {
+            GossipNode renewed = start(quic("n1").credentials(current::get));
+            current.set(AUTHORITY.issue("n1", algorithm, bits).credentials());
+            GossipNode other =
+                    start(quic("n2").seeds(renewed.advertisedAddress().toString()));
+            await().atMost(SOON)
+                    .until(() ->
+                            open.stream().allMatch(node -> node.serf().members().size() == 2));
+            assertThat(other.serf()
+                            .join(List.of(renewed.advertisedAddress().toString()))
+                            .join()
+                            .failures())
+                    .isEmpty();
+            assertThat(renewed.serf()
+                            .join(List.of(other.advertisedAddress().toString()))
+                            .join()
+                            .failures())
+                    .isEmpty();
+            await().atMost(SOON).until(() -> log.messages().toString().contains("has a key that QUIC cannot use"));
+        }
     }
 
     @Test

@@ -234,6 +234,20 @@ final class AntiEntropy implements MemberTable.Listener {
      * @param done receives null, or the reason for the failure
      */
     void exchange(InetSocketAddress with, boolean join, Consumer<@Nullable String> done) {
+        pushPull(with, join, () -> {}, done);
+    }
+
+    /**
+     * Joins through a seed.
+     *
+     * @param mismatched called before a failure if the seed runs, but its key or certificate does not match
+     * @param done receives null, or the reason for the failure
+     */
+    void exchangeWithSeed(InetSocketAddress seed, Runnable mismatched, Consumer<@Nullable String> done) {
+        pushPull(seed, true, mismatched, done);
+    }
+
+    private void pushPull(InetSocketAddress with, boolean join, Runnable mismatched, Consumer<@Nullable String> done) {
         metrics.streamConnected();
         long startedAt = loop.nanoTime();
         long timeout = config.streams().timeout().toNanos();
@@ -250,6 +264,11 @@ final class AntiEntropy implements MemberTable.Listener {
             @Override
             public void failed(String why) {
                 ended(why);
+            }
+
+            @Override
+            public void mismatched() {
+                mismatched.run();
             }
 
             private void ended(@Nullable String failure) {

@@ -5,8 +5,10 @@ import io.gossip.runtime.Printable;
 import io.gossip.wire.Address;
 import io.gossip.wire.WireException;
 import java.net.InetSocketAddress;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -17,6 +19,8 @@ import org.slf4j.LoggerFactory;
 final class BadInput {
 
     private static final Logger log = LoggerFactory.getLogger(BadInput.class);
+
+    private static final Pattern DETAILS = Pattern.compile("[:(]");
 
     private final Warnings warnings;
     private final LogLimiter limiter;
@@ -41,6 +45,25 @@ final class BadInput {
                         text(source),
                         Printable.of(String.valueOf(why.getMessage())),
                         why.reason(),
+                        more(suppressed)));
+    }
+
+    /**
+     * Reports a failed handshake. Several nodes on a host may have different problems, so each kind is logged.
+     *
+     * @param why the kind of problem; details follow a colon or a parenthesis
+     */
+    void insecure(InetSocketAddress source, String why) {
+        count(WireException.Reason.ENCRYPTION);
+        String kind = DETAILS.split(why, 2)[0];
+        limiter.log(
+                kind,
+                source.getAddress(),
+                suppressed -> warn(
+                        List.of(kind, source.getAddress()),
+                        "Rejected a connection from {}: {}{}",
+                        text(source),
+                        Printable.of(why),
                         more(suppressed)));
     }
 

@@ -77,7 +77,7 @@ final class Claims {
                     List.of(new Suspect(accused, owner.name, config.name())),
                     claim.address().socketAddress(),
                     claim.versions(),
-                    PacketSender.NOBODY_CARES);
+                    PacketSender.NO_LISTENER);
         }
     }
 

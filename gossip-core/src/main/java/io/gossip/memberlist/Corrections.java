@@ -72,7 +72,7 @@ final class Corrections {
         MemberEntry entry = table.get(objection.node());
         if (!returnerTold && entry != null) {
             returnerTold = true;
-            sender.sendAlone(List.of(objection), entry.address.socketAddress(), receiver, PacketSender.NOBODY_CARES);
+            sender.sendAlone(List.of(objection), entry.address.socketAddress(), receiver, PacketSender.NO_LISTENER);
         }
     }
 
@@ -84,7 +84,7 @@ final class Corrections {
         InetSocketAddress known = member.address.socketAddress();
         if (known.getAddress().equals(source.getAddress())) {
             told = true;
-            sender.sendAlone(List.of(accused.announcement()), known, member.versions, PacketSender.NOBODY_CARES);
+            sender.sendAlone(List.of(accused.announcement()), known, member.versions, PacketSender.NO_LISTENER);
         }
     }
 }

@@ -99,9 +99,9 @@ final class IndirectPings {
             done(sequence);
             nack.cancel();
             timeout.cancel();
-            sender.send(new Ack(request.sequence(), Bytes.EMPTY), replyTo, PacketSender.NOBODY_CARES);
+            sender.send(new Ack(request.sequence(), Bytes.EMPTY), replyTo, PacketSender.NO_LISTENER);
         });
-        sender.send(new Ping(sequence, request.node(), null, selfName), target, PacketSender.NOBODY_CARES);
+        sender.send(new Ping(sequence, request.node(), null, selfName), target, PacketSender.NO_LISTENER);
     }
 
     private void done(long sequence) {
@@ -111,7 +111,7 @@ final class IndirectPings {
 
     private void nack(IndirectPing request, InetSocketAddress replyTo) {
         if (request.nack()) {
-            sender.send(new Nack(request.sequence()), replyTo, PacketSender.NOBODY_CARES);
+            sender.send(new Nack(request.sequence()), replyTo, PacketSender.NO_LISTENER);
         }
     }
 }

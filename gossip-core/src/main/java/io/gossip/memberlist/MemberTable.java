@@ -35,6 +35,10 @@ final class MemberTable {
     private final RandomGenerator random;
     private final MemberlistMetrics metrics;
     private final Map<String, MemberEntry> byName = new HashMap<>();
+
+    /** Filled when it is needed, which is only with certificates, and emptied when it becomes outdated. */
+    private final Map<InetSocketAddress, MemberEntry> byAddress = new HashMap<>();
+
     private final List<MemberEntry> order = new ArrayList<>();
     private final Map<NodeState, Integer> countByState = new EnumMap<>(NodeState.class);
     private final List<Listener> listeners = new ArrayList<>();
@@ -49,15 +53,17 @@ final class MemberTable {
         return byName.get(name);
     }
 
-    /** The member at an address. Takes time in proportion to the size of the cluster. */
+    /** The member at an address. */
     @Nullable
     MemberEntry memberAt(InetSocketAddress address) {
-        for (MemberEntry entry : order) {
-            if (!entry.isGone() && entry.address.socketAddress().equals(address)) {
-                return entry;
+        if (byAddress.isEmpty()) {
+            for (MemberEntry entry : order) {
+                if (!entry.isGone()) {
+                    byAddress.putIfAbsent(entry.address.socketAddress(), entry);
+                }
             }
         }
-        return null;
+        return byAddress.get(address);
     }
 
     /** All nodes in probe order, including those that are gone. */
@@ -94,6 +100,7 @@ final class MemberTable {
      */
     void add(MemberEntry entry) {
         byName.put(entry.name, entry);
+        byAddress.clear();
         order.add(entry);
         recount(entry.state(), 1);
         Collections.swap(order, random.nextInt(order.size()), order.size() - 1);
@@ -104,11 +111,17 @@ final class MemberTable {
         recount(entry.state(), -1);
         recount(state, 1);
         entry.state(state, nowNanos);
+        byAddress.clear();
         if (wasGone && state.isMember()) {
             listeners.forEach(listener -> listener.joined(entry));
         } else if (!wasGone && !state.isMember()) {
             listeners.forEach(listener -> listener.gone(entry));
         }
+    }
+
+    void changeAddress(MemberEntry entry, Address address) {
+        entry.address = address;
+        byAddress.clear();
     }
 
     void listen(Listener listener) {

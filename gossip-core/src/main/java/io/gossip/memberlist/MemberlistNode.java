@@ -306,7 +306,7 @@ public final class MemberlistNode {
             return refusal;
         }
         parts.sender.sendAlone(
-                List.of(new Message.User(payload)), to.socketAddress(), VERSIONS_UNKNOWN, PacketSender.NOBODY_CARES);
+                List.of(new Message.User(payload)), to.socketAddress(), VERSIONS_UNKNOWN, PacketSender.NO_LISTENER);
         return null;
     }
 

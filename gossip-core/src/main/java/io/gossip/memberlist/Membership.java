@@ -346,7 +346,7 @@ final class Membership {
         entry.versions = message.versions();
         entry.incarnation = message.incarnation();
         entry.meta = message.meta();
-        entry.address = message.address();
+        table.changeAddress(entry, message.address());
         entry.proof = message.proof();
         entry.accused = 0;
         entry.reportedBy = List.of();

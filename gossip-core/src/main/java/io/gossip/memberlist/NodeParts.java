@@ -10,7 +10,6 @@ import io.gossip.wire.Address;
 import io.gossip.wire.MessageCodec;
 import io.gossip.wire.PacketFraming;
 import io.gossip.wire.Versions;
-import io.gossip.wire.WireException;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.time.Duration;
@@ -215,7 +214,7 @@ final class NodeParts implements Transport.Handler {
 
     @Override
     public void connectionInsecure(InetSocketAddress source, String why) {
-        badInput.rejected(source, new WireException(WireException.Reason.ENCRYPTION, why));
+        badInput.insecure(source, why);
     }
 
     @Override

@@ -163,7 +163,7 @@ final class PacketReceiver implements PacketFraming.Sink {
             return;
         }
         InetSocketAddress replyTo = table.replyAddress(source, ping.source(), ping.sourceNode());
-        sender.send(new Ack(ping.sequence(), application.ackPayload()), replyTo, PacketSender.NOBODY_CARES);
+        sender.send(new Ack(ping.sequence(), application.ackPayload()), replyTo, PacketSender.NO_LISTENER);
         corrections.pinged(ping, replyTo);
         pinged.run();
     }

@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 final class PacketSender {
 
     /** For packets whose loss is noticed in another way, for example by a missing ack. */
-    static final Transport.SendListener NOBODY_CARES = new Transport.SendListener() {
+    static final Transport.SendListener NO_LISTENER = new Transport.SendListener() {
         @Override
         public void sent() {}
 

@@ -193,7 +193,7 @@ final class Reachability implements PendingAcks.Listener, MemberTable.Listener {
         for (int i = 0; i < QUESTIONS && !helpers.isEmpty(); i++) {
             MemberEntry helper = helpers.get(i % helpers.size());
             sender.sendAlone(
-                    List.of(question), helper.address.socketAddress(), helper.versions, PacketSender.NOBODY_CARES);
+                    List.of(question), helper.address.socketAddress(), helper.versions, PacketSender.NO_LISTENER);
         }
     }
 

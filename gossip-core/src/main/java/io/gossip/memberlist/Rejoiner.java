@@ -2,6 +2,7 @@ package io.gossip.memberlist;
 
 import io.gossip.runtime.EventLoop;
 import io.gossip.runtime.Timer;
+import io.gossip.wire.Address;
 import io.gossip.wire.NodeState;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
@@ -12,6 +13,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
@@ -77,6 +79,10 @@ final class Rejoiner implements MemberTable.Listener {
     private boolean started;
     private boolean lonely;
     private boolean informed;
+
+    /** Whether a seed's key or certificate has not matched since this node is alone. */
+    private boolean rejected;
+
     private volatile @Nullable String isolation;
 
     /**
@@ -158,6 +164,7 @@ final class Rejoiner implements MemberTable.Listener {
         if (!alone()) {
             isolation = null;
             silentSeeds.clear();
+            rejected = false;
         }
     }
 
@@ -235,13 +242,38 @@ final class Rejoiner implements MemberTable.Listener {
             }
         };
         if (isSeed) {
-            joiner.join(List.of(where), this::needless, done);
+            joiner.join(List.of(where), this::needless, this::exchangeWithSeed, done);
         } else {
             String name = String.valueOf(where.name());
             Joiner.Exchange byName =
                     (found, ended) -> antiEntropy.exchangeWithLost(name, found, () -> replaced(where), ended);
             joiner.join(List.of(where), this::needless, byName, done);
         }
+    }
+
+    private void exchangeWithSeed(InetSocketAddress seed, Consumer<@Nullable String> done) {
+        AtomicBoolean mismatched = new AtomicBoolean();
+        antiEntropy.exchangeWithSeed(seed, () -> mismatched.set(true), failure -> {
+            if (failure != null && mismatched.get() && started && alone() && !rejected && hasWaited()) {
+                rejected = true;
+                informed = true;
+                log.warn(
+                        "{}",
+                        warnings.add(
+                                "", "This node cannot join through {}: {}. {}", Address.of(seed), failure, advice()));
+            }
+            done.accept(failure);
+        });
+    }
+
+    private boolean hasWaited() {
+        return waitNanos >= PATIENCE * initialNanos;
+    }
+
+    private String advice() {
+        return rejected
+                ? "Check that both nodes have the same key and label, or valid certificates from an authority that both trust"
+                : "Check the addresses, and that TCP and UDP are open between the nodes";
     }
 
     private void replaced(SeedAddress member) {
@@ -289,7 +321,7 @@ final class Rejoiner implements MemberTable.Listener {
         }
         String failure = failures.get(0);
         silentSeeds.put(seed, failure);
-        if (!informed && waitNanos >= PATIENCE * initialNanos) {
+        if (!informed && hasWaited()) {
             informed = true;
             // On the same machine, every unused port refuses the connection; the reason would look like an error.
             log.info(
@@ -297,16 +329,10 @@ final class Rejoiner implements MemberTable.Listener {
                     seed.isLoopback() ? "" : " (" + failure + ")");
         } else if (loop.nanoTime() - aloneSince >= ISOLATED_AFTER * maxNanos) {
             boolean isNews = isolation == null;
-            isolation = "none of the configured seeds answers: "
+            isolation = "none of the configured seeds " + (rejected ? "accepts it: " : "answers: ")
                     + silentSeeds.values().stream().limit(FAILURES_SHOWN).collect(Collectors.joining("; "));
             if (isNews) {
-                log.warn(
-                        "{}",
-                        warnings.add(
-                                "",
-                                "This node is alone, as {}. Check the addresses, and that TCP and UDP are open between the"
-                                        + " nodes; still trying",
-                                isolation));
+                log.warn("{}", warnings.add("", "This node is alone, as {}. {}; still trying", isolation, advice()));
             }
         }
     }

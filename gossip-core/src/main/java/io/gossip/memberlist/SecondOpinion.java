@@ -57,6 +57,6 @@ final class SecondOpinion {
         Suspect suspicion = new Suspect(suspect.incarnation, suspect.name, accuser);
         Ping ping = new Ping(pendingAcks.newNumber(), asked.name, null, config.name());
         sender.sendAlone(
-                List.of(suspicion, ping), asked.address.socketAddress(), asked.versions, PacketSender.NOBODY_CARES);
+                List.of(suspicion, ping), asked.address.socketAddress(), asked.versions, PacketSender.NO_LISTENER);
     }
 }

@@ -5,6 +5,7 @@ import io.gossip.runtime.Printable;
 import io.gossip.runtime.Timer;
 import io.gossip.transport.Connection;
 import io.gossip.transport.ConnectionHandler;
+import io.gossip.transport.PeerWithoutTlsException;
 import io.gossip.wire.Message;
 import io.gossip.wire.Message.Ack;
 import io.gossip.wire.Message.ErrorResponse;
@@ -18,6 +19,7 @@ import java.net.ConnectException;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.util.function.Consumer;
+import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,6 +34,9 @@ final class StreamClient {
         void responded(Message response);
 
         void failed(String why);
+
+        /** Precedes {@link #failed} if the peer runs, but its key or certificate does not match. */
+        default void mismatched() {}
 
         /** The host refused the connection. */
         default void refused(String why) {
@@ -172,6 +177,10 @@ final class StreamClient {
         return message == null ? reason.getClass().getSimpleName() : message;
     }
 
+    static boolean isAboutCertificates(Throwable cause) {
+        return cause instanceof SSLException || cause instanceof PeerWithoutTlsException;
+    }
+
     private class Exchange implements ConnectionHandler {
 
         private final Consumer<Consumer<Message>> request;
@@ -218,7 +227,7 @@ final class StreamClient {
                     reportArrival(reader);
                 }
                 if (response instanceof ErrorResponse error) {
-                    fail("the other side reports: " + Printable.of(error.error()));
+                    mismatch("the other side reports: " + Printable.of(error.error()));
                 } else if (response != null) {
                     decide();
                     from.close();
@@ -226,7 +235,7 @@ final class StreamClient {
                 }
             } catch (WireException e) {
                 badInput.rejected(from.remoteAddress(), e);
-                fail("unreadable answer: " + e.getMessage());
+                mismatch("unreadable answer: " + e.getMessage());
             }
         }
 
@@ -235,6 +244,8 @@ final class StreamClient {
             if (cause instanceof ConnectException && !decided) {
                 decide();
                 listener.refused(describe(cause));
+            } else if (cause != null && isAboutCertificates(cause)) {
+                mismatch(describe(cause));
             } else if (cause != null) {
                 fail(describe(cause));
             } else if (!decided) {
@@ -252,6 +263,13 @@ final class StreamClient {
 
         void failed(String why) {
             listener.failed(why);
+        }
+
+        private void mismatch(String why) {
+            if (!decided) {
+                listener.mismatched();
+            }
+            fail(why);
         }
 
         private void fail(String why) {

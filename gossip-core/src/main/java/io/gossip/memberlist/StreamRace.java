@@ -4,7 +4,6 @@ import io.gossip.runtime.EventLoop;
 import io.gossip.runtime.Timer;
 import io.gossip.transport.Connection;
 import io.gossip.transport.ConnectionHandler;
-import io.gossip.transport.PeerWithoutTlsException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.time.Duration;
@@ -13,8 +12,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Opens a secure stream over QUIC or TCP, whichever the network lets through (protocol reference, section 6.10). The
- * second protocol is tried when the first has failed or is slow, and the stream that opens first is used. Both check
- * the same certificates, so a problem with those ends the attempt.
+ * second protocol is tried when the first has failed or is slow, and the stream that opens first is used. A certificate
+ * that is rejected over TCP ends the attempt. One that is rejected over QUIC does not, because TCP takes more kinds of keys.
  */
 final class StreamRace {
 
@@ -64,7 +63,7 @@ final class StreamRace {
 
         private final Protocol protocol;
         private boolean started;
-        private @Nullable String failure;
+        private @Nullable Throwable failure;
 
         Attempt(Protocol protocol) {
             this.protocol = protocol;
@@ -101,22 +100,22 @@ final class StreamRace {
 
         @Override
         public void closed(@Nullable Throwable cause) {
-            if (winner != null
-                    || cause == null
-                    || cause instanceof SSLException
-                    || cause instanceof PeerWithoutTlsException) {
+            if (winner != null || cause == null || (this == tcp && StreamClient.isAboutCertificates(cause))) {
                 if (decides()) {
                     handler.closed(cause);
                 }
                 return;
             }
-            failure = StreamClient.describe(cause);
+            failure = cause;
             headStart.cancel();
-            if (other().failure == null) {
+            if (tcp.failure == null || quic.failure == null) {
                 other().start();
-            } else {
-                handler.closed(new IOException("over TCP: " + tcp.failure + "; over QUIC: " + quic.failure));
+                return;
             }
+            String both = "over TCP: " + StreamClient.describe(tcp.failure) + "; over QUIC: "
+                    + StreamClient.describe(quic.failure);
+            handler.closed(
+                    StreamClient.isAboutCertificates(quic.failure) ? new SSLException(both) : new IOException(both));
         }
 
         /** Makes this attempt the one whose result counts, unless the other one already is. */

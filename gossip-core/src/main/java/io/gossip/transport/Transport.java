@@ -87,7 +87,8 @@ public interface Transport {
     InetSocketAddress localAddress();
 
     /**
-     * Starts to deliver received data.
+     * Starts to deliver received data. A transport that only looks up services is never started: it only {@linkplain #connect
+     * opens streams}.
      *
      * @param handler receives the data
      */

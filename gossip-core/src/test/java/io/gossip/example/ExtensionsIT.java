@@ -86,6 +86,18 @@ class ExtensionsIT {
         assertThat(sent.sum()).isPositive();
     }
 
+    @Test
+    void lookupUsesTheGivenTransport() {
+        GossipNode seed = start(builder().tag("service", "orders").tag("port", "8080"));
+        LongAdder bound = new LongAdder();
+        GossipBuilder client = builder().seeds("127.0.0.1:" + port(seed)).transport((loop, address) -> {
+            bound.increment();
+            return NettyTransport.bind(loop, address, NettyTransportConfig.defaults());
+        });
+        assertThat(client.lookup("orders").services()).containsExactly("orders");
+        assertThat(bound.sum()).isOne();
+    }
+
     private static GossipBuilder builder() {
         return Gossip.builder().bind("127.0.0.1", 0);
     }

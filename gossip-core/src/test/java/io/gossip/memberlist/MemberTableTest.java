@@ -34,6 +34,19 @@ class MemberTableTest {
     }
 
     @Test
+    void findsMembersByTheirCurrentAddress() {
+        add("a", NodeState.ALIVE);
+        assertThat(table.memberAt(Say.addressOf("b").socketAddress())).isNull();
+        MemberEntry b = add("b", NodeState.ALIVE);
+        assertThat(table.memberAt(b.address.socketAddress())).isSameAs(b);
+        table.changeAddress(b, Say.addressOf("c"));
+        assertThat(table.memberAt(Say.addressOf("b").socketAddress())).isNull();
+        assertThat(table.memberAt(b.address.socketAddress())).isSameAs(b);
+        table.changeState(b, NodeState.DEAD, START);
+        assertThat(table.memberAt(b.address.socketAddress())).isNull();
+    }
+
+    @Test
     void countsNodesByState() {
         add("a", NodeState.ALIVE);
         add("b", NodeState.ALIVE);

@@ -108,7 +108,7 @@ class PacketReceiverTest {
         nat.send(
                 rig.transport.localAddress(),
                 rig.packets.seal(rig.sender.encode(suspect("a", 1, "b")).asBuffer(), false),
-                PacketSender.NOBODY_CARES);
+                PacketSender.NO_LISTENER);
         rig.time.runUntilIdle();
         assertThat(b.heard(Alive.class)).containsExactly(rig.membership.ownAnnouncement());
     }

@@ -44,14 +44,14 @@ class PacketSenderTest {
 
     @Test
     void aMessageWithoutNewsGoesBare() {
-        rig.sender.send(ACK, B, PacketSender.NOBODY_CARES);
+        rig.sender.send(ACK, B, PacketSender.NO_LISTENER);
         assertThat(onlyPacket()).isEqualTo(rig.sender.encode(ACK).toArray());
     }
 
     @Test
     void newsRidesBehindTheMessage() {
         rig.news.addEncoded("c", rig.sender.encode(alive("c", 1)), () -> {});
-        rig.sender.send(ACK, B, PacketSender.NOBODY_CARES);
+        rig.sender.send(ACK, B, PacketSender.NO_LISTENER);
         assertThat(rig.open(onlyPacket())).containsExactly(ACK, alive("c", 1));
     }
 
@@ -62,7 +62,7 @@ class PacketSenderTest {
         MemberEntry b = member("b", Say.VERSIONS);
         rig.news.addEncoded("c", rig.sender.encode(alive("c", 1)), () -> packets.add(rig.transport.sent.size()));
         while (rig.news.size() > 0) {
-            rig.sender.sendNews(b, null, PacketSender.NOBODY_CARES);
+            rig.sender.sendNews(b, null, PacketSender.NO_LISTENER);
         }
         assertThat(packets).containsExactly(rig.transport.sent.size());
     }
@@ -71,11 +71,11 @@ class PacketSenderTest {
     void oneMessageOfNewsGoesBareAndSeveralAsACompound() {
         MemberEntry b = member("b", Say.VERSIONS);
         rig.news.addEncoded("c", rig.sender.encode(alive("c", 1)), () -> {});
-        assertThat(rig.sender.sendNews(b, null, PacketSender.NOBODY_CARES)).isTrue();
+        assertThat(rig.sender.sendNews(b, null, PacketSender.NO_LISTENER)).isTrue();
         assertThat(onlyPacket()[5]).as("behind the checksum").isEqualTo((byte) 4);
         rig.transport.sent.clear();
         rig.news.addEncoded("d", rig.sender.encode(alive("d", 1)), () -> {});
-        rig.sender.sendNews(b, null, PacketSender.NOBODY_CARES);
+        rig.sender.sendNews(b, null, PacketSender.NO_LISTENER);
         assertThat(onlyPacket()[5]).isEqualTo((byte) 7);
         assertThat(rig.open(onlyPacket())).containsExactly(alive("d", 1), alive("c", 1));
     }
@@ -87,10 +87,10 @@ class PacketSenderTest {
         for (int i = 0; i < 30; i++) {
             rig.news.addEncoded("n" + i, Bytes.of(new byte[90]), () -> {});
         }
-        rig.sender.sendNews(b, null, PacketSender.NOBODY_CARES);
+        rig.sender.sendNews(b, null, PacketSender.NO_LISTENER);
         assertThat(onlyPacket()).hasSizeBetween(900, 1_000);
         rig.transport.sent.clear();
-        rig.sender.send(ACK, B, PacketSender.NOBODY_CARES);
+        rig.sender.send(ACK, B, PacketSender.NO_LISTENER);
         assertThat(onlyPacket()).hasSizeBetween(900, 1_000);
     }
 
@@ -101,21 +101,21 @@ class PacketSenderTest {
         rig.news.take(new ArrayList<>(), 2, 1_400);
         rig.news.addEncoded("short", Bytes.of(new byte[10]), () -> {});
         rig.transport.maxPacketBytes = 1_000;
-        rig.sender.sendNews(b, null, PacketSender.NOBODY_CARES);
+        rig.sender.sendNews(b, null, PacketSender.NO_LISTENER);
         assertThat(onlyPacket()).hasSizeGreaterThan(1_110);
     }
 
     @Test
     void withoutNewsNothingIsSent() {
         MemberEntry b = member("b", Say.VERSIONS);
-        assertThat(rig.sender.sendNews(b, null, PacketSender.NOBODY_CARES)).isFalse();
+        assertThat(rig.sender.sendNews(b, null, PacketSender.NO_LISTENER)).isFalse();
         assertThat(rig.transport.sent).isEmpty();
     }
 
     @Test
     void messagesThatGoAloneCarryNoNews() {
         rig.news.addEncoded("c", rig.sender.encode(alive("c", 1)), () -> {});
-        rig.sender.sendAlone(List.of(ACK, suspect("b", 1, "a")), B, Say.VERSIONS, PacketSender.NOBODY_CARES);
+        rig.sender.sendAlone(List.of(ACK, suspect("b", 1, "a")), B, Say.VERSIONS, PacketSender.NO_LISTENER);
         assertThat(rig.open(onlyPacket())).containsExactly(ACK, suspect("b", 1, "a"));
         assertThat(rig.news()).containsExactly(alive("c", 1));
     }
@@ -124,19 +124,19 @@ class PacketSenderTest {
     @CsvSource({"5, true", "6, true", "4, false", "0, false"})
     void checksumIsOnlyForNodesThatUnderstandIt(int protocolMax, boolean expected) {
         Versions versions = new Versions(1, protocolMax, 2, 0, 0, 0);
-        rig.sender.sendAlone(List.of(ACK), B, versions, PacketSender.NOBODY_CARES);
+        rig.sender.sendAlone(List.of(ACK), B, versions, PacketSender.NO_LISTENER);
         assertThat(onlyPacket()[0] == CHECKSUM).isEqualTo(expected);
         rig.transport.sent.clear();
         MemberEntry b = member("b", Say.VERSIONS);
         b.versions = versions;
         rig.news.addEncoded("c", rig.sender.encode(alive("c", 1)), () -> {});
-        rig.sender.sendNews(b, null, PacketSender.NOBODY_CARES);
+        rig.sender.sendNews(b, null, PacketSender.NO_LISTENER);
         assertThat(onlyPacket()[0] == CHECKSUM).isEqualTo(expected);
     }
 
     @Test
     void pingsAndAcksHaveNoChecksumAsInGo() {
-        rig.sender.send(ACK, B, PacketSender.NOBODY_CARES);
+        rig.sender.send(ACK, B, PacketSender.NO_LISTENER);
         assertThat(onlyPacket()[0]).isEqualTo((byte) 2);
     }
 
@@ -147,7 +147,7 @@ class PacketSenderTest {
         second.add(Say.text("of the second queue"), () -> {});
         first.add(Say.text("first"), () -> {});
         rig.news.addEncoded("c", rig.sender.encode(alive("c", 1)), () -> {});
-        rig.sender.send(ACK, B, PacketSender.NOBODY_CARES);
+        rig.sender.send(ACK, B, PacketSender.NO_LISTENER);
         assertThat(rig.open(onlyPacket()))
                 .containsExactly(
                         ACK, alive("c", 1), new User(Say.text("first")), new User(Say.text("of the second queue")));
@@ -162,7 +162,7 @@ class PacketSenderTest {
         user.add(Say.noise(50, 2), () -> {});
         MemberEntry b = member("b", Say.VERSIONS);
         rig.news.addEncoded("c", Bytes.of(filled(400)), () -> {});
-        rig.sender.sendNews(b, null, PacketSender.NOBODY_CARES);
+        rig.sender.sendNews(b, null, PacketSender.NO_LISTENER);
         assertThat(onlyPacket()).hasSize(5 + 2 + 2 + 400 + 2 + 51);
     }
 
@@ -181,8 +181,8 @@ class PacketSenderTest {
                         rig.news.addEncoded("n" + random.nextInt(50), message(random, size), () -> {});
                         user.add(Say.noise(random.nextInt(60), round), () -> {});
                     }
-                    rig.sender.sendNews(b, null, PacketSender.NOBODY_CARES);
-                    rig.sender.send(ACK, B, PacketSender.NOBODY_CARES);
+                    rig.sender.sendNews(b, null, PacketSender.NO_LISTENER);
+                    rig.sender.send(ACK, B, PacketSender.NO_LISTENER);
                 }
                 assertThat(rig.transport.sent)
                         .hasSizeGreaterThan(200)
@@ -202,7 +202,7 @@ class PacketSenderTest {
                 .isTrue();
         assertThat(rig.news.addEncoded("too big", Bytes.of(filled(longest + 1)), () -> {}))
                 .isFalse();
-        assertThat(rig.sender.sendNews(b, null, PacketSender.NOBODY_CARES)).isTrue();
+        assertThat(rig.sender.sendNews(b, null, PacketSender.NO_LISTENER)).isTrue();
     }
 
     @Test
@@ -213,7 +213,7 @@ class PacketSenderTest {
         rig.news.addEncoded("too big in a moment", Bytes.of(filled(1363)), () -> {});
         rig.news.addEncoded("big", Bytes.of(filled(1362)), () -> {});
         framing.keyring().add(Bytes.of(new byte[16]));
-        assertThat(rig.sender.sendNews(b, null, PacketSender.NOBODY_CARES)).isTrue();
+        assertThat(rig.sender.sendNews(b, null, PacketSender.NO_LISTENER)).isTrue();
         assertThat(rig.transport.sent.stream().map(sent -> sent.bytes().length)).containsExactly(1362 + 29 + 5);
         assertThat(rig.news.size()).isOne();
     }
@@ -224,7 +224,7 @@ class PacketSenderTest {
         for (int i = 0; i < 600; i++) {
             rig.news.addEncoded("n" + i, Bytes.of(filled(4)), () -> {});
         }
-        rig.sender.send(ACK, B, PacketSender.NOBODY_CARES);
+        rig.sender.send(ACK, B, PacketSender.NO_LISTENER);
         assertThat(onlyPacket()[1] & 0xFF).isEqualTo(255);
         assertThat(rig.news.size()).isEqualTo(600);
     }
@@ -232,7 +232,7 @@ class PacketSenderTest {
     @Test
     void reportsWhatItSends() {
         int before = rig.metrics.packetsSent;
-        rig.sender.send(ACK, B, PacketSender.NOBODY_CARES);
+        rig.sender.send(ACK, B, PacketSender.NO_LISTENER);
         assertThat(rig.metrics.packetsSent).isEqualTo(before + 1);
         assertThat(rig.metrics.largestPacket).isEqualTo(onlyPacket().length);
     }
@@ -243,10 +243,10 @@ class PacketSenderTest {
         BroadcastQueue user = rig.addQueue();
         user.add(Say.text("news"), () -> {
             told.add("told");
-            rig.sender.sendAlone(List.of(new User(Say.text("next"))), B, Say.VERSIONS, PacketSender.NOBODY_CARES);
+            rig.sender.sendAlone(List.of(new User(Say.text("next"))), B, Say.VERSIONS, PacketSender.NO_LISTENER);
         });
         for (int transmission = 0; transmission < 4; transmission++) {
-            rig.sender.send(ACK, B, PacketSender.NOBODY_CARES);
+            rig.sender.send(ACK, B, PacketSender.NO_LISTENER);
         }
         assertThat(told).containsExactly("told");
         List<List<Message>> packets =

@@ -120,7 +120,7 @@ final class Peer {
     }
 
     void sendsRaw(InetSocketAddress to, ByteBuffer packet) {
-        transport.send(to, packet, PacketSender.NOBODY_CARES);
+        transport.send(to, packet, PacketSender.NO_LISTENER);
     }
 
     /** Answers pings from now on, as a healthy node does. */

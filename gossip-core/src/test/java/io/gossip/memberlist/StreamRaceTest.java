@@ -72,6 +72,14 @@ class StreamRaceTest implements ConnectionHandler {
         assertThat(events).containsExactly("TCP for 9 s", "closed: expired");
     }
 
+    @Test
+    void certificateThatQuicRejectsIsTriedOverTcp() {
+        start(true);
+        end("QUIC", new SSLException("unsupported key"));
+        open("TCP");
+        assertThat(events).containsExactly("QUIC for 9 s", "TCP for 9 s", "opened");
+    }
+
     private void start(boolean quicFirst) {
         loop.run(() -> new StreamRace(
                         loop,

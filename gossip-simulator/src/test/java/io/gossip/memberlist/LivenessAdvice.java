@@ -149,7 +149,7 @@ public final class LivenessAdvice {
         static void enter(@Advice.FieldValue("tools") Probe.Tools tools) {
             MemberEntry self = tools.membership().self();
             if (self.name.equals("n1")) {
-                tools.sender().send(new Message.Nack(0), self.address.socketAddress(), PacketSender.NOBODY_CARES);
+                tools.sender().send(new Message.Nack(0), self.address.socketAddress(), PacketSender.NO_LISTENER);
             }
         }
     }

@@ -181,7 +181,7 @@ public final class MutantAdvice {
             }
             if (!told) {
                 told = true;
-                sender.sendAlone(List.of(self.announcement()), source, self.versions, PacketSender.NOBODY_CARES);
+                sender.sendAlone(List.of(self.announcement()), source, self.versions, PacketSender.NO_LISTENER);
             }
             return true;
         }
@@ -196,7 +196,7 @@ public final class MutantAdvice {
                 @Advice.FieldValue("told") boolean told,
                 @Advice.FieldValue("sender") PacketSender sender) {
             if (told) {
-                sender.sendAlone(List.of(accused.announcement()), source, accused.versions, PacketSender.NOBODY_CARES);
+                sender.sendAlone(List.of(accused.announcement()), source, accused.versions, PacketSender.NO_LISTENER);
             }
         }
     }
@@ -212,7 +212,7 @@ public final class MutantAdvice {
                 @Advice.FieldValue("sender") PacketSender sender) {
             MemberEntry entry = table.get(node);
             if (entry != null && entry.state() == NodeState.ALIVE && incarnation < entry.incarnation) {
-                sender.sendAlone(List.of(entry.announcement()), source, entry.versions, PacketSender.NOBODY_CARES);
+                sender.sendAlone(List.of(entry.announcement()), source, entry.versions, PacketSender.NO_LISTENER);
             }
         }
     }
@@ -234,7 +234,7 @@ public final class MutantAdvice {
                         List.of(suspicion, ping),
                         suspect.address.socketAddress(),
                         suspect.versions,
-                        PacketSender.NOBODY_CARES);
+                        PacketSender.NO_LISTENER);
             }
         }
     }
@@ -251,7 +251,7 @@ public final class MutantAdvice {
             MemberEntry entry = table.get(objection.node());
             if (!returnerTold && entry != null) {
                 sender.sendAlone(
-                        List.of(objection), entry.address.socketAddress(), receiver, PacketSender.NOBODY_CARES);
+                        List.of(objection), entry.address.socketAddress(), receiver, PacketSender.NO_LISTENER);
             }
         }
     }

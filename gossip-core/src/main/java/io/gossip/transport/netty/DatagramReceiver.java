@@ -57,8 +57,8 @@ final class DatagramReceiver extends InboundHandler {
             if (handler != null && QuicPackets.startsHandshake(packet.content())) {
                 handler.connectionInsecure(
                         packet.sender(),
-                        "a QUIC handshake, but QUIC is off on this node. Let the sender reach this port over TCP, or"
-                                + " turn on quic (gossip.ssl.quic)");
+                        "a QUIC handshake, but QUIC is off on this node. The sender tries QUIC when TCP is slow or blocked."
+                                + " If it does not become a member, open this port for TCP, or turn on quic (gossip.ssl.quic)");
             } else {
                 deliver(packet.sender(), packet.content());
             }

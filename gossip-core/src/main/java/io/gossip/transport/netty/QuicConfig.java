@@ -12,9 +12,8 @@ import org.jspecify.annotations.Nullable;
  * What a {@link NettyTransport} needs to use QUIC on its UDP port.
  *
  * @param certificates returns the current certificates; called on the event loop
- * @param packetSize the size of the largest UDP packet. QUIC needs 1,200 bytes, and uses them even if this is less
  */
-public record QuicConfig(Supplier<Certificates> certificates, int packetSize) {
+public record QuicConfig(Supplier<Certificates> certificates) {
 
     /**
      * The certificates of a node.
@@ -28,7 +27,6 @@ public record QuicConfig(Supplier<Certificates> certificates, int packetSize) {
      * Loads the native library.
      *
      * @param certificates returns the current certificates
-     * @param packetSize the size of the largest UDP packet
      * @throws ConfigurationException if the library is missing or does not run on this platform
      */
     public QuicConfig {
@@ -37,7 +35,7 @@ public record QuicConfig(Supplier<Certificates> certificates, int packetSize) {
             ConfigurationException missing = new ConfigurationException(
                     "quic",
                     true,
-                    "false, because QUIC's native library cannot be loaded. Add the dependency"
+                    "used with QUIC's native library, which cannot be loaded. Add the dependency"
                             + " io.netty:netty-codec-native-quic with the classifier "
                             + PlatformDependent.normalizedOs() + "-" + PlatformDependent.normalizedArch()
                             + "; on Linux, it needs glibc");

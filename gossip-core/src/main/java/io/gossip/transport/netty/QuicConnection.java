@@ -191,7 +191,7 @@ final class QuicConnection extends InboundHandler {
                 reason = TlsFailure.explain(cause);
             }
             if (state == State.HANDSHAKE && accepted) {
-                endpoint.node.onInsecure().accept(peer, "the QUIC handshake failed: " + reason.getMessage());
+                endpoint.node.onInsecure().accept(peer, reason.getMessage() + " (QUIC handshake)");
             }
             close(reason);
         });

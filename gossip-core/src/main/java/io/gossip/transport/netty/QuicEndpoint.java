@@ -47,6 +47,9 @@ final class QuicEndpoint {
     /** Packets start one handshake in this time, so that a cluster that starts is not busy with n² of them at once. */
     private static final long HANDSHAKE_PAUSE_NANOS = Duration.ofSeconds(1).toNanos();
 
+    /** The handshake proves that the path carries this size. With larger packets, streams would stall in some tunnels. */
+    private static final int PACKET_BYTES = QuicPackets.MIN_BYTES;
+
     private static final Duration IDLE_TIMEOUT = Duration.ofMinutes(10);
     private static final int WINDOW_BYTES = 1024 * 1024;
     private static final int QUEUED_DATAGRAMS = 256;
@@ -81,7 +84,7 @@ final class QuicEndpoint {
         this.limit = limit;
         this.packets = packets;
         this.nextHandshakeAt = node.loop().nanoTime();
-        ChannelHandler server = configure(new QuicServerCodecBuilder(), config)
+        ChannelHandler server = configure(new QuicServerCodecBuilder())
                 .sslEngineProvider(tls::serverEngine)
                 .tokenHandler(new RetryTokens(node.loop()::nanoTime, limit::admits))
                 .handler(new ChannelInitializer<QuicChannel>() {
@@ -91,7 +94,7 @@ final class QuicEndpoint {
                     }
                 })
                 .build();
-        ChannelHandler client = configure(new QuicClientCodecBuilder(), config)
+        ChannelHandler client = configure(new QuicClientCodecBuilder())
                 .sslEngineProvider(tls::clientEngine)
                 .build();
         udp.pipeline().addLast(server, client);
@@ -100,14 +103,13 @@ final class QuicEndpoint {
         packets.shareWith(this);
     }
 
-    private <B extends QuicCodecBuilder<B>> B configure(B codec, QuicConfig config) {
-        int packetSize = Math.max(QuicPackets.MIN_BYTES, config.packetSize());
+    private <B extends QuicCodecBuilder<B>> B configure(B codec) {
         return codec.sslTaskExecutor(Objects.requireNonNull(node.tls()).executor())
                 .localConnectionIdLength(QuicPackets.ID_BYTES)
                 .activeMigration(false)
                 .maxIdleTimeout(IDLE_TIMEOUT.toSeconds(), TimeUnit.SECONDS)
-                .maxSendUdpPayloadSize(packetSize)
-                .maxRecvUdpPayloadSize(packetSize)
+                .maxSendUdpPayloadSize(PACKET_BYTES)
+                .maxRecvUdpPayloadSize(PACKET_BYTES)
                 .datagram(QUEUED_DATAGRAMS, QUEUED_DATAGRAMS)
                 .initialMaxData(WINDOW_BYTES)
                 .initialMaxStreamDataBidirectionalLocal(WINDOW_BYTES)

@@ -31,7 +31,7 @@ final class TlsFailure {
                 return new PeerWithoutTlsException();
             }
             if (cause instanceof SslHandshakeTimeoutException) {
-                return new SSLException("the other node did not complete the TLS handshake in time");
+                return new IOException("the other node did not complete the TLS handshake in time");
             }
             if (cause instanceof CertificateExpiredException || cause instanceof CertificateNotYetValidException) {
                 return new SSLException(

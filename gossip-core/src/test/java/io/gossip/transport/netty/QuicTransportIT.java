@@ -47,8 +47,8 @@ class QuicTransportIT {
     private final List<TestNode> nodes = new ArrayList<>();
     private final AtomicReference<Certificates> ofClient = new AtomicReference<>(MEMBER);
     private final AtomicReference<Certificates> ofServer = new AtomicReference<>(MEMBER);
-    private final TestNode client = start(0, ofClient::get, 1_400, NettyTransportConfig.defaults());
-    private TestNode server = start(Loopback.freePort(), ofServer::get, 1_300, NettyTransportConfig.defaults());
+    private final TestNode client = start(0, ofClient::get, NettyTransportConfig.defaults());
+    private TestNode server = start(Loopback.freePort(), ofServer::get, NettyTransportConfig.defaults());
     private final UdpRelay relay;
 
     QuicTransportIT() throws IOException {
@@ -90,18 +90,19 @@ class QuicTransportIT {
     }
 
     @Test
-    void packetSizeFollowsTheSmallerLimitOfBothEnds() throws Exception {
+    void pathThatCarriesTheHandshakeCarriesPacketsAndStreams() throws Exception {
+        relay.filter(packet -> packet.length <= 1_200 ? List.of(packet) : List.of());
         transfer(1);
         int room = CompletableFuture.supplyAsync(
                         () -> client.transport.maxPacketBytes(relay.address()), client.loop::execute)
                 .join();
-        assertThat(room).isBetween(1_250, 1_280);
+        assertThat(room).isBetween(1_150, 1_180);
         for (int size : new int[] {room, room + 1}) {
             client.send(relay.address(), new byte[size]);
             await().until(() -> server.packets.stream().anyMatch(packet -> packet.bytes().length == size));
         }
         transfer(100_000);
-        assertThat(relay.seen()).allMatch(packet -> packet.length <= 1_300);
+        assertThat(relay.seen()).allMatch(packet -> packet.length <= 1_200);
     }
 
     @Test
@@ -138,8 +139,7 @@ class QuicTransportIT {
 
     @Test
     void streamsAboveTheLimitAreRefused() throws Exception {
-        TestNode small =
-                start(0, () -> MEMBER, 1_400, NettyTransportConfig.defaults().withInboundConnections(1, 5));
+        TestNode small = start(0, () -> MEMBER, NettyTransportConfig.defaults().withInboundConnections(1, 5));
         client.connectOverQuic(small.address(), new Stream()).awaitOpened();
         Stream second = client.connectOverQuic(small.address(), new Stream());
         await().until(() -> !small.refused.isEmpty());
@@ -265,7 +265,7 @@ class QuicTransportIT {
     private void killAndRestartServer() throws InterruptedException {
         relay.filter(packet -> List.of());
         assertThat(server.close().await(20, TimeUnit.SECONDS)).isTrue();
-        server = start(server.address().getPort(), ofServer::get, 1_300, NettyTransportConfig.defaults());
+        server = start(server.address().getPort(), ofServer::get, NettyTransportConfig.defaults());
         server.peersReadQuic = false;
         relay.seen().clear();
         server.send(relay.address(), text(MESSAGE)); // arrives behind the last packets of the old process
@@ -313,8 +313,8 @@ class QuicTransportIT {
         assertThat(received.get().hash).isEqualTo(Arrays.hashCode(message));
     }
 
-    private TestNode start(int port, Supplier<Certificates> certificates, int packetSize, NettyTransportConfig limits) {
-        TestNode node = new TestNode(loops.next(), limits, port, new QuicConfig(certificates, packetSize)).start();
+    private TestNode start(int port, Supplier<Certificates> certificates, NettyTransportConfig limits) {
+        TestNode node = new TestNode(loops.next(), limits, port, new QuicConfig(certificates)).start();
         nodes.add(node);
         return node;
     }

@@ -6,6 +6,7 @@ export const HOUR = 3_600_000;
 export const isPresent = member => member.state === "alive" || member.state === "leaving";
 export const hasFailed = member => member.state === "failed";
 export const REASONS = { silent: "no answer", refused: "its host refuses connections", withdrew: "it withdrew by itself" };
+const COMPARE_CERTIFICATES = "Compare gossip.ssl.bundle: all nodes need a valid certificate from an authority that the others trust.";
 
 /* Returns {level, title, cause, advice} for each problem, the most important one first. */
 export function findings({ now, self, members, present, history, views, expectedMembers, certificate }) {
@@ -24,8 +25,7 @@ export function findings({ now, self, members, present, history, views, expected
     }
   }
   if (/certificate|TLS/.test(self.isolated ?? "")) {
-    add("bad", "This node is alone: " + self.isolated, "This node and its seeds do not accept each other's certificates.",
-      "Compare gossip.ssl.bundle: all nodes need a valid certificate from an authority that the others trust.");
+    add("bad", "This node is alone: " + self.isolated, "This node and its seeds do not accept each other's certificates.", COMPARE_CERTIFICATES);
   } else if (self.isolated) {
     const rejected = /\b(key|label|encrypt)/.test(self.isolated + self.warnings?.[0]?.text);
     add("bad", "This node is alone: " + self.isolated, ...rejected
@@ -56,6 +56,8 @@ export function findings({ now, self, members, present, history, views, expected
     if (/different key or label/.test(problem)) {
       add("warn", problem, "Another node has a different key or label than this one.",
         "Compare gossip.encryption and gossip.label on both. The page of the node that cannot join shows its keys, too.");
+    } else if (/certificate|TLS/.test(problem)) {
+      add("warn", problem, "This node and another one do not accept each other's certificates.", COMPARE_CERTIFICATES);
     } else {
       add("warn", problem, null, rest.filter(isAdvice).map(sentence => sentence + ".").join(" "));
     }

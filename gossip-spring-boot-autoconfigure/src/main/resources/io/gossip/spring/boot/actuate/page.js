@@ -220,7 +220,7 @@ function showHistory({ now, history }, matches) {
 function showNode({ self, certificate }) {
   const waiting = Object.entries(self.queues ?? {}).filter(([, length]) => length > 0).map(([name, length]) => length + " " + (name === "members" ? "about members" : name));
   fill("node", ...facts(
-    ["Health score", self.healthScore === 0 ? "0, healthy" : self.healthScore && self.healthScore + ", unhealthy"],
+    ["Health score", self.healthScore === 0 ? "0, healthy" : self.healthScore && self.healthScore + ", misses answers to its probes"],
     ["Unanswered pings", self.probeFailureRate !== undefined && (100 * self.probeFailureRate).toFixed(1) + " %"],
     ["Messages waiting", self.queues && (waiting.join(", ") || "none")],
     ["Rejected inputs", self.rejectedInputs !== undefined && String(self.rejectedInputs)],
