@@ -307,9 +307,9 @@ final class Membership {
         }
         MemberEntry entry = table.get(message.node());
         boolean moved = entry != null && !entry.address.equals(message.address());
-        if (aboutSelf
-                ? moved && !bootstrap && formerAddresses.contains(message.address())
-                : isOwnAddress(message.address())) {
+        // The known address is equal, and has its socket address cached.
+        Address address = entry == null || moved ? message.address() : entry.address;
+        if (aboutSelf ? moved && !bootstrap && formerAddresses.contains(address) : isOwnAddress(address)) {
             return;
         }
         if ((entry == null || moved) && !plausibility.isAllowed(message)) {
