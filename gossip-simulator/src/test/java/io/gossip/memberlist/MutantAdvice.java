@@ -250,8 +250,7 @@ public final class MutantAdvice {
                 @Advice.FieldValue("sender") PacketSender sender) {
             MemberEntry entry = table.get(objection.node());
             if (!returnerTold && entry != null) {
-                sender.sendAlone(
-                        List.of(objection), entry.address.socketAddress(), receiver, PacketSender.NO_LISTENER);
+                sender.sendAlone(List.of(objection), entry.address.socketAddress(), receiver, PacketSender.NO_LISTENER);
             }
         }
     }
