@@ -84,7 +84,7 @@
         <!-- For the test JVMs. Without -Xshare:off the JDK warns about class sharing as soon as Mockito attaches. -->
         <test.jvm.args>-Xshare:off</test.jvm.args>
 
-        <!-- Most tests end before the optimizing compiler pays off: without it they take half the processor time. -->
+        <!-- Most tests end before the optimizing compiler pays off: without it they take half the processor time. So does Maven (.mvn/jvm.config). -->
         <test.jvm.speed>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</test.jvm.speed>
     </properties>
 
@@ -248,7 +248,7 @@
                             <include>**/*Test.java</include>
                         </includes>
                         <excludedGroups>${excluded.tests}</excludedGroups>
-                        <argLine>-XX:+EnableDynamicAgentLoading ${test.jvm.args} ${test.jvm.speed}</argLine>
+                        <argLine>-XX:+EnableDynamicAgentLoading ${test.jvm.args} ${test.jvm.speed} -Dgossip.test.fork=${surefire.forkNumber}</argLine>
                         <forkCount>${test.forks}</forkCount>
                         <trimStackTrace>true</trimStackTrace>
                         <rerunFailingTestsCount>0</rerunFailingTestsCount>

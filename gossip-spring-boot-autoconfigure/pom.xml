@@ -15,6 +15,7 @@
 
     <properties>
         <doclint>${doclint.configuration}</doclint>
+        <test.forks>3</test.forks>
         <it.forks>2</it.forks>
     </properties>
 

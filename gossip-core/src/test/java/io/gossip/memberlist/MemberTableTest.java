@@ -35,7 +35,8 @@ class MemberTableTest {
 
     @Test
     void findsMembersByTheirCurrentAddress() {
-        add("a", NodeState.ALIVE);
+        table.add(self);
+        table.changeState(self, NodeState.ALIVE, START);
         assertThat(table.memberAt(Say.addressOf("b").socketAddress())).isNull();
         MemberEntry b = add("b", NodeState.ALIVE);
         assertThat(table.memberAt(b.address.socketAddress())).isSameAs(b);

@@ -34,6 +34,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -41,6 +42,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Provokes each cause for which {@code monitoring/prometheus-rules.yml} has an alert. The nodes are real, in virtual time. They are scraped every 30
  * seconds, and {@code promtool} evaluates the rules over what they have reported.
  */
+@Tag("slow")
 class AlertRulesIT {
 
     private static final Path RULES =

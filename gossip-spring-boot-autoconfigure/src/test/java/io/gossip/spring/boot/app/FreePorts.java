@@ -13,7 +13,7 @@ public final class FreePorts {
     private static final int FIRST = 15_000;
     private static final int RANGES_OF_A_FORK = 150;
 
-    /** Integration tests run in several processes at once; each has its own range of ports. */
+    /** Tests run in several processes at once; each has its own range of ports. */
     private static final int FORK = Integer.getInteger("gossip.test.fork", 0);
 
     private FreePorts() {}
