@@ -1,6 +1,5 @@
 package io.gossip.benchmarks.codecs;
 
-import com.dynatrace.hash4j.hashing.Hashing;
 import io.gossip.wire.Compressor;
 import io.gossip.wire.FramingConfig;
 import io.gossip.wire.Message.PushPull;
@@ -25,7 +24,6 @@ import javax.crypto.Cipher;
 import javax.crypto.spec.GCMParameterSpec;
 import javax.crypto.spec.IvParameterSpec;
 import javax.crypto.spec.SecretKeySpec;
-import net.jpountz.xxhash.XXHashFactory;
 
 /**
  * What compressions, ciphers and checksums cost: size and processor time, the shortest of many tries. The time for a state
@@ -124,11 +122,9 @@ public final class Codecs {
             crc.update(packet);
             return crc.getValue();
         }));
-        XXHashFactory xxHash = XXHashFactory.fastestInstance();
-        print("xxHash 32", micros(() -> xxHash.hash32().hash(packet, 0, packet.length, 0)));
-        print("xxHash 64", micros(() -> xxHash.hash64().hash(packet, 0, packet.length, 0)));
-        print("xxHash 3", micros(() -> Hashing.xxh3_64().hashBytesToLong(packet)));
-        print("murmur3", micros(() -> Hashing.murmur3_32().hashBytesToInt(packet)));
+        for (Checksum checksum : Checksum.values()) {
+            print(checksum.name(), micros(() -> checksum.of(packet)));
+        }
     }
 
     private double cipher(
