@@ -26,7 +26,7 @@ final class CatchUp {
 
     private static final Logger log = LoggerFactory.getLogger(CatchUp.class);
 
-    /** How many events one stream carries. */
+    /** How many events one stream carries. Repeated ones carry fewer and fewer, so that slow listeners can confirm them in time. */
     private static final int MOST_IN_STREAM = 256;
 
     /** How many events are kept for a member. */
@@ -37,6 +37,9 @@ final class CatchUp {
 
     /** After so many streams without an answer, a minute on a local network, its confirmations probably do not arrive. */
     private static final int MOST_STREAMS = 30;
+
+    /** For how many streams the author waits for a member that has confirmed an earlier one. */
+    private static final int STREAMS_FOR_SLOW = 10;
 
     /** How many others forward what a member has not confirmed. */
     private static final int HELPERS = 3;
@@ -52,6 +55,13 @@ final class CatchUp {
         private int streams;
         private long streamNumber;
         private long streamNanos;
+
+        private boolean hasConfirmed;
+
+        /** Whether it seems to be slow rather than stuck. The author waits for a slow member, and leaves a stuck one behind. */
+        private boolean follows() {
+            return streams <= (hasConfirmed ? STREAMS_FOR_SLOW : 1);
+        }
 
         /** Removes the first ones. */
         private void remove(int count) {
@@ -110,6 +120,16 @@ final class CatchUp {
         return behind.isEmpty();
     }
 
+    /** Whether all slow members can take a further event. */
+    boolean hasRoom() {
+        for (Missed missed : behind.values()) {
+            if (missed.messages >= MOST_MISSED && missed.follows()) {
+                return false;
+            }
+        }
+        return true;
+    }
+
     /** Whether a member has missed something and does not have it yet. */
     boolean isBehind(String member) {
         return behind.containsKey(member);
@@ -118,7 +138,7 @@ final class CatchUp {
     /** A member has missed events. They are sent by {@link #send}. */
     void add(String member, Delivery events) {
         Missed missed = behind.computeIfAbsent(member, late -> new Missed());
-        if (missed.messages >= MOST_MISSED) {
+        if (missed.messages >= MOST_MISSED && !missed.follows()) {
             events.failedFor(
                     member,
                     "has confirmed none of the last " + MOST_MISSED + " user events, so it does not get this one");
@@ -148,6 +168,7 @@ final class CatchUp {
             return false;
         }
         missed.all.stream().limit(missed.streamed).forEach(events -> events.confirmedBy(receipt));
+        missed.hasConfirmed = true;
         missed.removeStreamed();
         return true;
     }
@@ -175,10 +196,11 @@ final class CatchUp {
             behind.remove(member);
             return;
         }
+        int most = Math.max(1, MOST_IN_STREAM >> Math.max(0, missed.streams - 1));
         List<Bytes> messages = new ArrayList<>();
         missed.streamed = 0;
         for (Delivery events : missed.all) {
-            if (messages.size() >= MOST_IN_STREAM) {
+            if (messages.size() >= most) {
                 break;
             }
             messages.addAll(events.messages);
@@ -217,6 +239,7 @@ final class CatchUp {
             events.failedFor(member, "has not confirmed the user event: its listeners hang, or its packets get lost");
             old++;
         }
+        missed.hasConfirmed = false;
         missed.streamed = old;
         missed.removeStreamed();
     }

@@ -139,7 +139,9 @@ final class DirectBroadcasts {
         if (!inFlight.isEmpty() && time - inFlight.values().iterator().next().time >= longestLead) {
             return false;
         }
-        return inFlight.size() < Math.max(1, MOST_PACKETS / Math.max(1, members.size())) && longOnes < MOST_LONG;
+        return inFlight.size() < Math.max(1, MOST_PACKETS / Math.max(1, members.size()))
+                && longOnes < MOST_LONG
+                && catchUp.hasRoom();
     }
 
     /**
@@ -216,6 +218,7 @@ final class DirectBroadcasts {
         }
         if (catchUp.confirmed(receipt)) {
             catchUp.send(receipt.from());
+            onRoom.run();
             return;
         }
         Delivery sent = inFlight.get(receipt.number());

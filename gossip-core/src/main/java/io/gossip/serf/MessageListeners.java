@@ -97,8 +97,7 @@ final class MessageListeners<T> {
         if (!early.isEmpty()) {
             catchUp();
         }
-        if (waiting.get() >= most) {
-            drop(most, "the application is too slow");
+        if (!admits()) {
             return false;
         }
         began();
@@ -109,6 +108,15 @@ final class MessageListeners<T> {
             }
         });
         return true;
+    }
+
+    /** Whether a further message may wait for the listeners. If not, it is reported as dropped. */
+    boolean admits() {
+        if (waiting.get() < most) {
+            return true;
+        }
+        drop(most, "the application is too slow");
+        return false;
     }
 
     private void drop(int queued, String why) {

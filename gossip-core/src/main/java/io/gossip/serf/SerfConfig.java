@@ -42,6 +42,7 @@ public final class SerfConfig {
     private final int maxQueueDepth;
     private final int minQueueDepth;
     private final int eventBuffer;
+    private final boolean replayEvents;
     private final int queryBuffer;
     private final boolean keepWhenCutOff;
     private final @Nullable LocalKeys keys;
@@ -62,6 +63,7 @@ public final class SerfConfig {
         this.maxQueueDepth = builder.maxQueueDepth;
         this.minQueueDepth = builder.minQueueDepth;
         this.eventBuffer = builder.eventBuffer;
+        this.replayEvents = builder.replayEvents;
         this.queryBuffer = builder.queryBuffer;
         this.keepWhenCutOff = builder.keepWhenCutOff;
         this.keys = builder.keys;
@@ -97,6 +99,7 @@ public final class SerfConfig {
         builder.maxQueueDepth = maxQueueDepth;
         builder.minQueueDepth = minQueueDepth;
         builder.eventBuffer = eventBuffer;
+        builder.replayEvents = replayEvents;
         builder.queryBuffer = queryBuffer;
         builder.keepWhenCutOff = keepWhenCutOff;
         builder.keys = keys;
@@ -222,6 +225,15 @@ public final class SerfConfig {
     }
 
     /**
+     * See {@link Builder#replayEvents}.
+     *
+     * @return whether the node gets user events that were sent before it joined
+     */
+    public boolean replayEvents() {
+        return replayEvents;
+    }
+
+    /**
      * See {@link Builder#queryBuffer}.
      *
      * @return number of Lamport times for which queries are remembered to detect duplicates
@@ -272,6 +284,7 @@ public final class SerfConfig {
         private int maxQueueDepth = 4096;
         private int minQueueDepth = 0;
         private int eventBuffer = 512;
+        private boolean replayEvents;
         private int queryBuffer = 512;
         private boolean keepWhenCutOff = true;
         private @Nullable LocalKeys keys;
@@ -422,6 +435,18 @@ public final class SerfConfig {
          */
         public Builder eventBuffer(int eventBuffer) {
             this.eventBuffer = eventBuffer;
+            return this;
+        }
+
+        /**
+         * Sets whether the node gets the user events that were sent before it joined, as far as its cluster
+         * {@linkplain #eventBuffer remembers} them; by default false. They wait for the first listener.
+         *
+         * @param replayEvents true to get them, like {@code serf join -replay}
+         * @return this builder
+         */
+        public Builder replayEvents(boolean replayEvents) {
+            this.replayEvents = replayEvents;
             return this;
         }
 

@@ -43,11 +43,10 @@ final class SerfDelegate implements NodeDelegate {
     /** Whether this run of the node has been in a cluster with others. */
     private boolean hasJoined;
 
-    /** Whether an earlier run has. */
-    private boolean returns;
-
     /** Whether the push/pulls that are joins were started before that. */
     private boolean joining;
+
+    private boolean replays;
 
     /**
      * Creates the delegate of one node.
@@ -82,9 +81,9 @@ final class SerfDelegate implements NodeDelegate {
         this.metrics = metrics;
     }
 
-    /** An earlier run of this node was in the cluster. So it also gets the events that it has missed since. */
-    void hasJoinedBefore() {
-        returns = true;
+    /** Lets this node get the events that were sent before it joins. */
+    void replayEvents() {
+        replays = true;
     }
 
     @Override
@@ -164,7 +163,7 @@ final class SerfDelegate implements NodeDelegate {
     public void mergeRemoteState(Bytes bytes, boolean join) throws WireException {
         PushPullState state = PushPullState.decode(bytes);
         boolean first = join && joining;
-        if (first && !returns) {
+        if (first && !replays) {
             userEvents.joined(state.eventTime());
         }
         hasJoined = true;

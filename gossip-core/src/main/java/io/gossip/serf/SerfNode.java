@@ -112,7 +112,7 @@ public final class SerfNode {
                 () -> metrics().memberFlapped());
         this.announcer = new Announcer(loop, config, clock, members, lifecycle, broadcasts);
         this.recorder = new Recorder(config.snapshotFile(), outbox);
-        this.userEvents = new UserEvents(config.eventBuffer(), limiter, this::received);
+        this.userEvents = new UserEvents(config.eventBuffer(), limiter, listeners.events::admits, this::received);
         RandomGenerator random = environment.random();
         this.pendingQueries = new PendingQueries(loop, () -> metrics().answerRepeated());
         this.outgoingQueries = new OutgoingQueries(config, members, random, broadcasts, pendingQueries);
@@ -166,6 +166,9 @@ public final class SerfNode {
         direct.attach(memberlist);
         outgoingQueries.attach(memberlist, queries);
         this.leaveCheck = new LeaveCheck(members, outgoingQueries::send);
+        if (config.replayEvents()) {
+            delegate.replayEvents();
+        }
         if (config.snapshotFile() != null) {
             resume(config.snapshotFile().snapshot(), delegate);
             config.snapshotFile()
@@ -196,7 +199,7 @@ public final class SerfNode {
         queries.resume(last.queryTime());
         last.members().forEach(memberlist::lookFor);
         if (!last.members().isEmpty()) {
-            delegate.hasJoinedBefore();
+            delegate.replayEvents(); // those that it has missed
         }
     }
 

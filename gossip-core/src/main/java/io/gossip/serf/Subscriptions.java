@@ -28,14 +28,17 @@ final class Subscriptions {
         private final EventLoop loop;
         private final Outbox outbox;
         private final @Nullable SnapshotFile file;
+        private final boolean keepsEarlyEvents;
 
         private Run(SerfConfig config, EventLoop loop, Outbox outbox, Runnable folded, Runnable dropped) {
             this.loop = loop;
             this.outbox = outbox;
             this.file = config.snapshotFile();
+            this.keepsEarlyEvents = file != null || config.replayEvents();
             int most = config.memberlist().input().handoffQueueDepth();
             this.members = new Listeners(loop, outbox, most, folded, memberListeners);
-            this.events = new MessageListeners<>(eventListeners, loop, outbox, most, file == null ? 0 : most, dropped);
+            this.events =
+                    new MessageListeners<>(eventListeners, loop, outbox, most, keepsEarlyEvents ? most : 0, dropped);
             this.queries = new MessageListeners<>(queryListeners, loop, outbox, most, 0, dropped);
             this.conflicts = new MessageListeners<>(conflictListeners, loop, outbox, most, 0, () -> {});
         }
@@ -142,7 +145,7 @@ final class Subscriptions {
     private Subscription onReceivedEvent(Consumer<UserEvent> listener) {
         Subscription subscription = add(eventListeners, listener);
         Run run = latest;
-        if (run != null && run.file != null) {
+        if (run != null && run.keepsEarlyEvents) {
             try {
                 run.loop.execute(run.events::catchUp);
             } catch (RejectedExecutionException closed) {

@@ -10,6 +10,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -38,6 +39,7 @@ final class UserEvents {
     private final int buffer;
     private final LamportWindow<PushPullState.Event> seen;
     private final LogLimiter limiter;
+    private final BooleanSupplier admits;
     private final Predicate<UserEvent> application;
 
     /** Events before this time are older than this node's membership. */
@@ -49,12 +51,14 @@ final class UserEvents {
      * Creates the state of one node.
      *
      * @param buffer see {@link SerfConfig.Builder#eventBuffer}
+     * @param admits see {@link MessageListeners#admits}
      * @param application receives each event once; returns false if it has no room for it
      */
-    UserEvents(int buffer, LogLimiter limiter, Predicate<UserEvent> application) {
+    UserEvents(int buffer, LogLimiter limiter, BooleanSupplier admits, Predicate<UserEvent> application) {
         this.buffer = buffer;
         this.seen = new LamportWindow<>(buffer * LONGER, PushPullState.Event::length);
         this.limiter = limiter;
+        this.admits = admits;
         this.application = application;
     }
 
@@ -100,7 +104,7 @@ final class UserEvents {
         return accept(event);
     }
 
-    /** The first half of {@link #receive}. */
+    /** Rejects an event that is too large, or whose time is implausible. */
     void check(UserEventMessage event) throws WireException {
         int length = remembered(event).length();
         if (length > MAX_BYTES) {
@@ -110,7 +114,7 @@ final class UserEvents {
         clock.check(event.time());
     }
 
-    /** The second half of {@link #receive}. */
+    /** Handles an event that has been {@linkplain #check checked}, and returns whether it is new. */
     boolean accept(UserEventMessage event) {
         clock.witness(event.time());
         if (Long.compareUnsigned(event.time(), firstTime) < 0) {
@@ -128,6 +132,9 @@ final class UserEvents {
                             Long.toUnsignedString(clock.time()),
                             more));
             return false;
+        }
+        if (!seen.contains(event.time(), remembered(event)) && !admits.getAsBoolean()) {
+            return false; // not remembered, so that its author or a push/pull can bring it again
         }
         if (!seen.add(event.time(), remembered(event))) {
             if (!seen.contains(event.time(), remembered(event))) {

@@ -55,6 +55,17 @@ class ClusterEventsTest {
     }
 
     @Test
+    void aNodeThatAsksForAReplayGetsOldEventsOnceEvenIfItListensLate() {
+        a.sendEvent("deploy", ascii("v1"));
+        cluster.time.advance(Duration.ofSeconds(5));
+        Serf c = cluster.start("c", "10.0.0.3", List.of("10.0.0.1"), settings -> settings.replayEvents(true));
+        cluster.time.advance(Duration.ofSeconds(5));
+        c.onEvent(event -> received.add("c: " + event.name() + " " + event.text()));
+        cluster.time.advance(Duration.ofMinutes(2));
+        assertThat(received).filteredOn(text -> text.startsWith("c")).containsExactly("c: deploy v1");
+    }
+
+    @Test
     void aNodeThatWasCutOffGetsTheEventsThatItMissed() {
         cluster.net.block(
                 cluster.transport("a").localAddress(), cluster.transport("b").localAddress());

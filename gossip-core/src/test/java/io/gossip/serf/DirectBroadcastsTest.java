@@ -80,26 +80,34 @@ class DirectBroadcastsTest {
     @ParameterizedTest
     @ValueSource(ints = {8, 128, 1_024})
     void slowListenersSetThePaceAndLoseNothing(int queueDepth) {
-        start(2);
-        Serf slow = cluster.start(
-                "slow",
-                9,
-                unused -> SerfConfig.builder(MemberlistConfig.lan("slow")
-                        .seeds(List.of("10.0.0.1"))
-                        .handoffQueueDepth(queueDepth)
-                        .build()));
-        listen("slow", slow);
-        cluster.time.advance(Duration.ofSeconds(5));
-        cluster.dispatcher("slow").block();
+        startSlow(queueDepth);
         List<CompletableFuture<Void>> sent = send(3_000);
-        for (int turns = 10 + 3_000 / (queueDepth / 2); turns > 0; turns--) {
-            cluster.time.advance(Duration.ofMillis(50));
-            cluster.dispatcher("slow").unblock();
-            cluster.time.runUntilIdle();
-            cluster.dispatcher("slow").block();
-        }
+        runSlowListener(10 + 3_000 / (queueDepth / 2), Duration.ofMillis(50));
         assertAllSucceeded(sent);
         assertAllReceived(3_000);
+    }
+
+    @Test
+    void anAuthorWaitsForAMemberThatIsFarBehindButFollows() {
+        startSlow(128);
+        List<CompletableFuture<Void>> sent = new ArrayList<>();
+        while (sent.size() < 8_000) {
+            sent.addAll(send(1_000, sent.size()));
+            runSlowListener(2, Duration.ofMillis(100));
+        }
+        assertThat(received.get("node-1")).hasSizeLessThan(6_000);
+        runSlowListener(150, Duration.ofMillis(100));
+        assertAllSucceeded(sent);
+        assertAllReceived(8_000);
+    }
+
+    @Test
+    void aListenerThatTakesASecondForEachEventIsNotGivenUp() {
+        startSlow(2);
+        List<CompletableFuture<Void>> sent = send(1_000);
+        runSlowListener(550, Duration.ofSeconds(2));
+        assertAllSucceeded(sent);
+        assertAllReceived(1_000);
     }
 
     @Test
@@ -201,7 +209,7 @@ class DirectBroadcastsTest {
     }
 
     @Test
-    void aSenderLearnsThatAMemberHasDroppedEventsInAClusterWithAnAgent() {
+    void listenersThatPauseLoseNothingInAClusterWithAnAgent() {
         start(3);
         startAgent();
         cluster.dispatcher("node-2").block();
@@ -209,8 +217,8 @@ class DirectBroadcastsTest {
         cluster.time.advance(Duration.ofSeconds(40));
         cluster.dispatcher("node-2").unblock();
         cluster.time.advance(Duration.ofMinutes(1));
-        assertThat(sent).allMatch(CompletableFuture::isDone);
-        assertConfirmedEventsWereReceived(sent);
+        assertAllSucceeded(sent);
+        assertAllReceived(1_500);
     }
 
     @Test
@@ -324,6 +332,27 @@ class DirectBroadcastsTest {
                 Duration.ofSeconds(5),
                 () -> nodes.stream().allMatch(node -> node.members().size() == size));
         cluster.time.advance(Duration.ofSeconds(5));
+    }
+
+    private void startSlow(int queueDepth) {
+        start(2);
+        MemberlistConfig config = MemberlistConfig.lan("slow")
+                .seeds(List.of("10.0.0.1"))
+                .handoffQueueDepth(queueDepth)
+                .build();
+        listen("slow", cluster.start("slow", 9, unused -> SerfConfig.builder(config)));
+        cluster.time.advance(Duration.ofSeconds(5));
+        cluster.dispatcher("slow").block();
+    }
+
+    /** After each pause, the listener handles the events that wait for it. */
+    private void runSlowListener(int turns, Duration pause) {
+        for (int turn = 0; turn < turns; turn++) {
+            cluster.time.advance(pause);
+            cluster.dispatcher("slow").unblock();
+            cluster.time.runUntilIdle();
+            cluster.dispatcher("slow").block();
+        }
     }
 
     /** Returns the messages that the agent receives. */

@@ -30,7 +30,7 @@ class SerfDelegateTest {
     private final LogLimiter limiter = new LogLimiter(rig.loop);
     private final List<String> sent = new ArrayList<>();
     private final List<Reason> rejected = new ArrayList<>();
-    private final UserEvents userEvents = new UserEvents(8, limiter, event -> true);
+    private final UserEvents userEvents = new UserEvents(8, limiter, () -> true, event -> true);
     private final Queries queries =
             new Queries("me", rig.members, 8, limiter, (query, message) -> {}, query -> {}, query -> {});
     private final Broadcasts broadcasts = new Broadcasts(rig.config);

@@ -52,7 +52,7 @@ class UntrustedTextTest {
     @Test
     void namesOfOldEventsAndQueriesCannotForgeLogLines() throws WireException {
         LogLimiter limiter = new LogLimiter(new VirtualTime().eventLoop());
-        UserEvents events = new UserEvents(8, limiter, event -> true);
+        UserEvents events = new UserEvents(8, limiter, () -> true, event -> true);
         events.receive(new UserEventMessage(200, "deploy", Bytes.EMPTY, false));
         events.receive(new UserEventMessage(1, FORGED, Bytes.EMPTY, false));
         assertThat(log.messagesOf("UserEvents")).singleElement().asString().contains(SHOWN);

@@ -15,7 +15,8 @@ import org.junit.jupiter.api.Test;
 
 class UserEventsTest {
 
-    private final UserEvents events = new UserEvents(8, new LogLimiter(new VirtualTime().eventLoop()), event -> true);
+    private final UserEvents events =
+            new UserEvents(8, new LogLimiter(new VirtualTime().eventLoop()), () -> true, event -> true);
 
     @Test
     void passesOnWhatIsNewAndOnlyOnce() throws WireException {
@@ -92,7 +93,7 @@ class UserEventsTest {
 
     @Test
     void whatIsRememberedStaysFarBelowWhatAPushPullMayCarry() throws WireException {
-        UserEvents many = new UserEvents(512, new LogLimiter(new VirtualTime().eventLoop()), event -> true);
+        UserEvents many = new UserEvents(512, new LogLimiter(new VirtualTime().eventLoop()), () -> true, event -> true);
         for (int i = 0; i < 5000; i++) {
             many.receive(new UserEventMessage(1 + i / 10, "event " + i, ascii("x".repeat(9000)), false));
         }
