@@ -64,7 +64,7 @@ class BusIT {
 
             assertThat(Cluster.post(billing, "/actuator/busrefresh", "").statusCode())
                     .isEqualTo(500);
-            assertThat(output).contains("Set gossip.encryption.key on all nodes");
+            assertThat(output).contains("Set gossip.encryption.key or gossip.ssl.bundle on all nodes");
         }
     }
 

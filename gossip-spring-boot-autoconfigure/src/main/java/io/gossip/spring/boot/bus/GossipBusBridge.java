@@ -13,7 +13,9 @@ import org.springframework.cloud.bus.BusBridge;
 import org.springframework.cloud.bus.BusConsumer;
 import org.springframework.cloud.bus.event.AckRemoteApplicationEvent;
 import org.springframework.cloud.bus.event.RemoteApplicationEvent;
+import org.springframework.cloud.bus.event.ShutdownRemoteApplicationEvent;
 import org.springframework.context.event.EventListener;
+import org.springframework.core.NestedExceptionUtils;
 import org.springframework.messaging.converter.MessageConverter;
 import org.springframework.messaging.support.GenericMessage;
 import tools.jackson.core.JsonParser;
@@ -32,7 +34,7 @@ final class GossipBusBridge implements BusBridge {
     private static final Logger log = LoggerFactory.getLogger(GossipBusBridge.class);
 
     private static final String UNPROTECTED = "Spring Cloud Bus needs a cluster that rejects unencrypted messages,"
-            + " because its events change the environment of all applications. Set gossip.encryption.key on all nodes";
+            + " because its events change the environment of all applications. Set gossip.encryption.key or gossip.ssl.bundle on all nodes";
 
     private static final String ACKNOWLEDGEMENT = AckRemoteApplicationEvent.class.getSimpleName();
 
@@ -42,6 +44,7 @@ final class GossipBusBridge implements BusBridge {
     private final MessageConverter reader;
     private final BusConsumer consumer;
     private final LogLimiter limiter = new LogLimiter(System::nanoTime);
+    private final long startMillis = System.currentTimeMillis();
 
     /**
      * Creates the bridge.
@@ -74,7 +77,9 @@ final class GossipBusBridge implements BusBridge {
                     .get(5, TimeUnit.SECONDS);
         } catch (ExecutionException refused) {
             throw new IllegalStateException(
-                    "The event was not sent to all members: " + refused.getMessage(), refused.getCause());
+                    "The event was not sent to all members: "
+                            + NestedExceptionUtils.getMostSpecificCause(refused).getMessage(),
+                    refused.getCause());
         } catch (TimeoutException queued) {
             log.debug("The event waits until members can receive it: {}", event.getId());
         } catch (InterruptedException e) {
@@ -96,8 +101,17 @@ final class GossipBusBridge implements BusBridge {
         if (!isAcknowledgement(json)
                 && reader.fromMessage(new GenericMessage<>(json), RemoteApplicationEvent.class)
                         instanceof RemoteApplicationEvent received) {
-            consumer.accept(received);
+            if (received instanceof ShutdownRemoteApplicationEvent && predatesStart(json)) {
+                log.info("Ignored a request to shut down, because it was sent before this application started");
+            } else {
+                consumer.accept(received);
+            }
         }
+    }
+
+    /** An application with a snapshot file receives the events that were sent while it was down. */
+    private boolean predatesStart(byte[] json) {
+        return JsonMapper.shared().readTree(json).path("timestamp").asLong(Long.MAX_VALUE) < startMillis;
     }
 
     /** Must be checked before an event is read: reading an acknowledgement loads whatever class its sender has named. */

@@ -28,6 +28,7 @@ import org.springframework.cloud.bus.BusStreamAutoConfiguration;
 import org.springframework.cloud.bus.PathServiceMatcherAutoConfiguration;
 import org.springframework.cloud.bus.event.EnvironmentChangeRemoteApplicationEvent;
 import org.springframework.cloud.bus.event.RemoteApplicationEvent;
+import org.springframework.cloud.bus.event.ShutdownRemoteApplicationEvent;
 import org.springframework.cloud.bus.jackson.BusJacksonAutoConfiguration;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.ApplicationListener;
@@ -130,6 +131,21 @@ class GossipBusAutoConfigurationTest {
     }
 
     @Test
+    void aShutdownThatWasSentBeforeTheStartIsIgnored() {
+        RemoteApplicationEvent earlier = new ShutdownRemoteApplicationEvent("test", "earlier:1", () -> "**");
+        runner.withPropertyValues("spring.cloud.bus.ack.enabled=false").run(context -> {
+            BusBridge bridge = context.getBean(BusBridge.class);
+            bridge.send(earlier);
+            bridge.send(new ShutdownRemoteApplicationEvent("test", "later:1", () -> "**"));
+
+            await().until(() -> !received(context).isEmpty());
+            assertThat(context.getBean(Received.class).events)
+                    .extracting(RemoteApplicationEvent::getOriginService)
+                    .containsExactly("later:1");
+        });
+    }
+
+    @Test
     void anEventThatIsTooLargeIsRejectedWithTheReason() {
         runner.run(context -> assertThatThrownBy(() -> context.publishEvent(change("shop:1", "x".repeat(1400))))
                 .hasRootCauseInstanceOf(IllegalArgumentException.class)
@@ -146,11 +162,12 @@ class GossipBusAutoConfigurationTest {
         unencrypted.run(context -> {
             assertThatThrownBy(() -> context.publishEvent(change("shop:1", "debug")))
                     .isInstanceOf(IllegalStateException.class)
-                    .hasMessageContaining("Set gossip.encryption.key on all nodes");
+                    .hasMessageContaining("Set gossip.encryption.key or gossip.ssl.bundle on all nodes");
 
             send(context, "RefreshRemoteApplicationEvent", "**");
             await().until(() -> !lines.list.isEmpty());
-            assertThat(lines.list.get(0).getFormattedMessage()).contains("Set gossip.encryption.key on all nodes");
+            assertThat(lines.list.get(0).getFormattedMessage())
+                    .contains("Set gossip.encryption.key or gossip.ssl.bundle on all nodes");
             assertThat(received(context)).doesNotContain("RefreshRemoteApplicationEvent");
         });
         logger.setLevel(null);
