@@ -97,7 +97,8 @@ final class CertificateIdentities implements Identities {
                 throw new ConfigurationException(
                         "name",
                         "'" + node + "'",
-                        "a name that the certificate covers: one of " + names + ", alone or before '-'");
+                        "a name that the certificate covers: one of " + names
+                                + ", optionally followed by '-' and a suffix");
             }
             int bytes = proof(own, new byte[0]).length();
             if (bytes > Alive.MAX_PROOF_BYTES) {

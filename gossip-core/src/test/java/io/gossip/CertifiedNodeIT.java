@@ -129,6 +129,21 @@ class CertifiedNodeIT {
     }
 
     @Test
+    void seedWithAKeyAndALabelLogsThatItHasNoCertificate() {
+        GossipNode seed =
+                track(local("seed").label("shop").encryptionKey(new byte[32]).start());
+        assertThat(refusal(AUTHORITY.issue("n1").credentials(), seed)).contains("give it a certificate");
+        assertThat(warnings()).anyMatch(line -> line.contains("a TLS handshake, but this node has no certificate"));
+    }
+
+    @Test
+    void anotherAuthorityWithTheSameNameIsReportedAsUnknown() {
+        GossipNode member = start("n1", AUTHORITY.issue("n1").credentials());
+        assertThat(refusal(new Authority("cluster").issue("stranger").credentials(), member))
+                .contains("an authority that this node does not trust");
+    }
+
+    @Test
     void rejectedNodesWarnWithinSecondsAndTheSeedNamesEachProblem() {
         GossipNode seed = start("n1", AUTHORITY.issue("n1").credentials());
         start("old", AUTHORITY.issueExpired("old").credentials(), seed);
@@ -140,8 +155,8 @@ class CertifiedNodeIT {
                         .hasSize(3)
                         .allMatch(line -> line.contains("valid certificates")));
         assertThat(log.messages())
-                .anyMatch(line -> line.matches("Rejected a connection .* is not valid today.*"))
-                .anyMatch(line -> line.matches("Rejected a connection .* an authority that this node.*"))
+                .anyMatch(line -> line.matches("Failed handshake with .* is not valid today.*"))
+                .anyMatch(line -> line.matches("Failed handshake with .* an authority that this node.*"))
                 .noneMatch(line -> line.contains("normal for the first node"));
     }
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.gossip.interop.Loopback;
+import io.gossip.memberlist.JoinResult;
 import io.gossip.micrometer.MicrometerMetrics;
 import io.gossip.runtime.ConfigurationException;
 import io.gossip.testing.Authority;
@@ -16,6 +17,7 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tags;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.io.File;
+import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -130,6 +132,18 @@ class QuicNodeIT {
                             .failures())
                     .isEmpty();
             await().atMost(SOON).until(() -> log.messages().toString().contains("has a key that QUIC cannot use"));
+        }
+    }
+
+    @Test
+    void seedIsAskedOverQuicIfAProxyClosesTheTcpConnection() throws Exception {
+        GossipNode seed = start(quic("n1"));
+        int port = Loopback.freePort();
+        try (UdpRelay relay = new UdpRelay(port, seed.localAddress());
+                ServerSocket proxy = new ServerSocket(port, 1, relay.address().getAddress())) {
+            CompletableFuture<JoinResult> joined = start(quic("n2")).serf().join(List.of("127.0.0.1:" + port));
+            proxy.accept().close();
+            assertThat(joined.join().failures()).isEmpty();
         }
     }
 

@@ -61,7 +61,7 @@ final class BadInput {
                 source.getAddress(),
                 suppressed -> warn(
                         List.of(kind, source.getAddress()),
-                        "Rejected a connection from {}: {}{}",
+                        "Failed handshake with {}: {}{}",
                         text(source),
                         Printable.of(why),
                         more(suppressed)));

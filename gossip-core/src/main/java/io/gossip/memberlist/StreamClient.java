@@ -235,7 +235,10 @@ final class StreamClient {
                 }
             } catch (WireException e) {
                 badInput.rejected(from.remoteAddress(), e);
-                mismatch("unreadable answer: " + e.getMessage());
+                if (e.reason() == WireException.Reason.ENCRYPTION) {
+                    listener.mismatched();
+                }
+                fail("unreadable answer: " + e.getMessage());
             }
         }
 

@@ -42,6 +42,9 @@ final class StreamServer {
         public void closed(@Nullable Throwable cause) {}
     };
 
+    /** The first two bytes of a stream with TLS. */
+    private static final short TLS_HANDSHAKE = 0x1603;
+
     private final Predicate<String> answersTo;
     private final StreamConfig config;
     private final EventLoop loop;
@@ -138,9 +141,20 @@ final class StreamServer {
             if (answered) {
                 return;
             }
+            boolean startsTls = !heard
+                    && !connection.isSecure()
+                    && bytes.remaining() >= Short.BYTES
+                    && bytes.getShort(bytes.position()) == TLS_HANDSHAKE;
             heard = true;
+            if (startsTls) {
+                refuse(connection, "a TLS handshake, but this node has no certificate", "this node does not use TLS");
+                return;
+            }
             if (streams.refuses(connection)) {
-                refuse(connection);
+                refuse(
+                        connection,
+                        "a stream without TLS: the sender needs a certificate",
+                        "this node only accepts TLS: a certificate is required");
                 return;
             }
             int before = reader.keptBytes();
@@ -182,13 +196,10 @@ final class StreamServer {
         }
 
         /** The answer is readable without a key and without TLS, so that the other side can log the reason. */
-        private void refuse(Connection connection) {
+        private void refuse(Connection connection, String why, String answer) {
             conclude();
-            badInput.rejected(
-                    connection.remoteAddress(),
-                    new WireException(Reason.ENCRYPTION, "a stream without TLS: the sender needs a certificate"));
-            connection.send(
-                    streams.sealRefusal(new ErrorResponse("this node only accepts TLS: a certificate is required")));
+            badInput.insecure(connection.remoteAddress(), why);
+            connection.send(streams.sealRefusal(new ErrorResponse(answer)));
             connection.close();
         }
 

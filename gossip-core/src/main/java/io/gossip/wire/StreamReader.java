@@ -182,7 +182,10 @@ public final class StreamReader {
         if (frame.get(0) != StreamFraming.FRAME_TYPE) {
             if (config.verifyIncoming() && cipher.isEnabled()) {
                 throw new WireException(
-                        Reason.ENCRYPTION, "encryption is configured but remote state is not encrypted");
+                        Reason.ENCRYPTION,
+                        role == Role.ACCEPTING
+                                ? "encryption is configured but remote state is not encrypted"
+                                : "it is not encrypted: the other node has no key, or requires a certificate");
             }
             phase = Phase.COMPRESSION;
             return true;

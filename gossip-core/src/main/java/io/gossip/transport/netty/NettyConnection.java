@@ -3,7 +3,6 @@ package io.gossip.transport.netty;
 import io.gossip.runtime.Timer;
 import io.gossip.transport.Connection;
 import io.gossip.transport.ConnectionHandler;
-import io.gossip.transport.PeerWithoutTlsException;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelException;
@@ -299,7 +298,7 @@ final class NettyConnection extends InboundHandler implements Connection {
             node.loop().inputHandled();
             peerEnded = true;
             if (handshaking) {
-                cut(new PeerWithoutTlsException());
+                cut(TlsFailure.closedEarly());
             } else if (state == State.OPEN) {
                 close();
             } else if (state != State.CLOSING) {

@@ -5,9 +5,12 @@ import io.netty.handler.ssl.NotSslRecordException;
 import io.netty.handler.ssl.SslHandshakeTimeoutException;
 import java.io.IOException;
 import java.security.cert.CertPathBuilderException;
+import java.security.cert.CertPathValidatorException;
+import java.security.cert.CertPathValidatorException.BasicReason;
 import java.security.cert.CertificateException;
 import java.security.cert.CertificateExpiredException;
 import java.security.cert.CertificateNotYetValidException;
+import java.security.cert.PKIXReason;
 import java.util.Locale;
 import javax.net.ssl.SSLException;
 
@@ -25,7 +28,7 @@ final class TlsFailure {
      * @return an exception whose message says which certificate is the problem, and why
      */
     static IOException explain(Throwable failure) {
-        IOException last = new PeerWithoutTlsException();
+        IOException last = closedEarly();
         for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
             if (cause instanceof NotSslRecordException) {
                 return new PeerWithoutTlsException();
@@ -37,7 +40,10 @@ final class TlsFailure {
                 return new SSLException(
                         "the certificate of the other node is not valid today: " + cause.getMessage(), failure);
             }
-            if (cause instanceof CertPathBuilderException) {
+            if (cause instanceof CertPathBuilderException
+                    || (cause instanceof CertPathValidatorException invalid
+                            && (invalid.getReason() == PKIXReason.NO_TRUST_ANCHOR
+                                    || invalid.getReason() == BasicReason.INVALID_SIGNATURE))) {
                 return new SSLException(
                         "the certificate of the other node comes from an authority that this node does not trust");
             }
@@ -58,6 +64,11 @@ final class TlsFailure {
             return new SSLException("the other node has no certificate from an authority that this node trusts");
         }
         return new SSLException("TLS failed: " + message, cause);
+    }
+
+    /** The end of a stream does not show whether a node, or a proxy in front of it, has closed it. */
+    static IOException closedEarly() {
+        return new IOException("closed during the handshake: the other node is down, overloaded, or does not use TLS");
     }
 
     /** Translates the reason for which this node has rejected a certificate. */
@@ -82,7 +93,7 @@ final class TlsFailure {
         return new SSLException(
                 name.contains("certificate") || name.contains("unknown_ca")
                         ? "the other node rejects this node's certificate (" + name
-                                + "): it has expired, is not for TLS clients, or the other"
+                                + "): it has expired, lacks clientAuth or serverAuth, or the other"
                                 + " node does not trust its authority"
                         : "the other node ended the TLS handshake (" + name + ")");
     }

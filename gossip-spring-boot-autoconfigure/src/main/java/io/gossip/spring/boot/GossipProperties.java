@@ -46,7 +46,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  *     default the load balancer's zone.
  * @param label Name of the cluster. Nodes with a different label, or none, cannot join. The label is not a secret.
  * @param compression Whether to compress outgoing messages. Incoming messages may always be compressed.
- * @param compressors Compressions in which this node wants the state of other nodes, the preferred one first: deflate or
+ * @param compressors Compression algorithms for the state of other nodes, the preferred one first: deflate or
  *     zstd. By default deflate.
  * @param encryption Encryption between nodes.
  * @param ssl Certificates instead of a shared key.

@@ -24,7 +24,7 @@ export function findings({ now, self, members, present, history, views, expected
         "It was not renewed, or the SSL bundle is not reloaded.", "Renew it, and set reload-on-update for the bundle or restart the application.");
     }
   }
-  if (/certificate|TLS/.test(self.isolated ?? "")) {
+  if (/certificate/.test(self.isolated ?? "")) {
     add("bad", "This node is alone: " + self.isolated, "This node and its seeds do not accept each other's certificates.", COMPARE_CERTIFICATES);
   } else if (self.isolated) {
     const rejected = /\b(key|label|encrypt)/.test(self.isolated + self.warnings?.[0]?.text);
@@ -56,7 +56,7 @@ export function findings({ now, self, members, present, history, views, expected
     if (/different key or label/.test(problem)) {
       add("warn", problem, "Another node has a different key or label than this one.",
         "Compare gossip.encryption and gossip.label on both. The page of the node that cannot join shows its keys, too.");
-    } else if (/certificate|TLS/.test(problem)) {
+    } else if (/certificate/.test(problem)) {
       add("warn", problem, "This node and another one do not accept each other's certificates.", COMPARE_CERTIFICATES);
     } else {
       add("warn", problem, null, rest.filter(isAdvice).map(sentence => sentence + ".").join(" "));
