@@ -137,6 +137,8 @@
                             <goal>test-jar</goal>
                         </goals>
                         <configuration>
+                            <!-- With -Dmaven.test.skip the jar is empty, but Maven still has to find it. -->
+                            <skip>false</skip>
                             <includes>
                                 <include>io/gossip/testing/**</include>
                             </includes>
