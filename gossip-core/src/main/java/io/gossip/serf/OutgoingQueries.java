@@ -1,6 +1,8 @@
 package io.gossip.serf;
 
 import io.gossip.memberlist.MemberlistNode;
+import io.gossip.runtime.LogLimiter;
+import io.gossip.runtime.Printable;
 import io.gossip.wire.Address;
 import io.gossip.wire.Bytes;
 import io.gossip.wire.WireException;
@@ -27,16 +29,23 @@ final class OutgoingQueries {
     private final RandomGenerator random;
     private final Broadcasts broadcasts;
     private final PendingQueries pending;
+    private final LogLimiter limiter;
     private @Nullable MemberlistNode memberlist;
     private @Nullable Queries queries;
 
     OutgoingQueries(
-            SerfConfig config, Members members, RandomGenerator random, Broadcasts broadcasts, PendingQueries pending) {
+            SerfConfig config,
+            Members members,
+            RandomGenerator random,
+            Broadcasts broadcasts,
+            PendingQueries pending,
+            LogLimiter limiter) {
         this.config = config;
         this.members = members;
         this.random = random;
         this.broadcasts = broadcasts;
         this.pending = pending;
+        this.limiter = limiter;
     }
 
     /** Must be called once, before the node starts. */
@@ -161,6 +170,15 @@ final class OutgoingQueries {
         }
         String refusal = node().sendBestEffort(Address.of(query.ip(), query.port()), response);
         if (refusal != null) {
+            // Most handlers ignore the future of their answer.
+            limiter.log(
+                    "answer",
+                    "",
+                    more -> log.warn(
+                            "Cannot answer query '{}': {} ({} more like this)",
+                            Printable.of(query.name()),
+                            refusal,
+                            more));
             throw new IllegalArgumentException("Cannot answer query '" + query.name() + "': " + refusal);
         }
         relay(query, response);

@@ -115,7 +115,7 @@ public final class SerfNode {
         this.userEvents = new UserEvents(config.eventBuffer(), limiter, listeners.events::admits, this::received);
         RandomGenerator random = environment.random();
         this.pendingQueries = new PendingQueries(loop, () -> metrics().answerRepeated());
-        this.outgoingQueries = new OutgoingQueries(config, members, random, broadcasts, pendingQueries);
+        this.outgoingQueries = new OutgoingQueries(config, members, random, broadcasts, pendingQueries, limiter);
         KeyQueries keyQueries = new KeyQueries(
                 config.keys(), config.memberlist().framing()::isProtected, loop, outgoingQueries::answer);
         this.nameVote = new NameVote(name, loop, members, this::vote, outgoingQueries::answer, this::useName);

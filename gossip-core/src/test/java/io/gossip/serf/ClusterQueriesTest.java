@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.gossip.testing.RecordedLog;
 import io.gossip.wire.Bytes;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -153,10 +154,13 @@ class ClusterQueriesTest {
     }
 
     @Test
-    void anAnswerThatIsTooLongIsRejected() {
+    void anAnswerThatIsTooLongIsRejectedAndLogged() {
         List<CompletableFuture<Void>> answered = new ArrayList<>();
         b.onQuery("report", query -> answered.add(query.answer(ascii("x".repeat(1_400)))));
-        result(a.query(Query.of("report", Bytes.EMPTY).toNodes("b").within(Duration.ofSeconds(1))));
+        try (RecordedLog log = new RecordedLog()) {
+            result(a.query(Query.of("report", Bytes.EMPTY).toNodes("b").within(Duration.ofSeconds(1))));
+            assertThat(log.messages()).anyMatch(line -> line.startsWith("Cannot answer query 'report'"));
+        }
         assertThatThrownBy(answered.get(0)::join).hasMessageContaining("Cannot answer query 'report'");
     }
 
