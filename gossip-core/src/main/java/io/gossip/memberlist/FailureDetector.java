@@ -88,7 +88,9 @@ final class FailureDetector {
     }
 
     List<Inspection.OpenProbe> openProbesOutOfTurn() {
-        return outOfTurn.values().stream().map(Probe::inspect).toList();
+        return outOfTurn.isEmpty()
+                ? List.of()
+                : outOfTurn.values().stream().map(Probe::inspect).toList();
     }
 
     private void probeNext() {

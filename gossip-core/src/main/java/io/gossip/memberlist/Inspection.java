@@ -105,6 +105,9 @@ public record Inspection(
      * @return the regular one, if any, and those out of turn
      */
     public List<OpenProbe> probes() {
+        if (probesOutOfTurn.isEmpty()) {
+            return probe == null ? List.of() : List.of(probe);
+        }
         return Stream.concat(Stream.ofNullable(probe), probesOutOfTurn.stream()).toList();
     }
 

@@ -6,7 +6,6 @@ import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
-import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
@@ -20,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Nodes that are gone remain for a while, so that outdated messages about them are recognised.
  */
+@SuppressWarnings("EnumOrdinal") // only as the index of the counters
 final class MemberTable {
 
     /** Notified when members join or leave, immediately after the table has changed. */
@@ -40,7 +40,7 @@ final class MemberTable {
     private final Map<InetSocketAddress, MemberEntry> byAddress = new HashMap<>();
 
     private final List<MemberEntry> order = new ArrayList<>();
-    private final Map<NodeState, Integer> countByState = new EnumMap<>(NodeState.class);
+    private final int[] countByState = new int[NodeState.values().length];
     private final List<Listener> listeners = new ArrayList<>();
 
     MemberTable(RandomGenerator random, MemberlistMetrics metrics) {
@@ -86,7 +86,7 @@ final class MemberTable {
     }
 
     int count(NodeState state) {
-        return countByState.getOrDefault(state, 0);
+        return countByState[state.ordinal()];
     }
 
     /** Number of nodes that are alive or suspect. */
@@ -203,7 +203,8 @@ final class MemberTable {
     }
 
     private void recount(NodeState state, int delta) {
-        metrics.nodesCounted(state, countByState.merge(state, delta, Integer::sum));
+        countByState[state.ordinal()] += delta;
+        metrics.nodesCounted(state, count(state));
     }
 
     private void shuffle(List<MemberEntry> entries) {

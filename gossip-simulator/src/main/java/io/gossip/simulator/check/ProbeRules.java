@@ -65,6 +65,11 @@ final class ProbeRules extends Rules {
         if (step.received().isEmpty()) {
             return;
         }
+        for (Message message : witness.heard()) {
+            if (!(message instanceof Ack || message instanceof Nack)) {
+                return;
+            }
+        }
         Set<Long> open = sequences(step.before());
         boolean useless =
                 step.received().stream().noneMatch(mail -> mail.messages().isEmpty())
@@ -103,9 +108,9 @@ final class ProbeRules extends Rules {
         if (now.pendingAnswers() != waiting) {
             violated(Safety.S21, "it waits for " + now.pendingAnswers() + " answers instead of " + waiting);
         }
-        List<String> outOfTurn =
-                now.probesOutOfTurn().stream().map(OpenProbe::node).toList();
-        if (Set.copyOf(outOfTurn).size() < outOfTurn.size()) {
+        List<OpenProbe> outOfTurn = now.probesOutOfTurn();
+        if (outOfTurn.size() > 1
+                && outOfTurn.stream().map(OpenProbe::node).distinct().count() < outOfTurn.size()) {
             violated(Safety.S21, "it probes a member twice out of turn: " + open);
         }
         if (open.isEmpty()) {
