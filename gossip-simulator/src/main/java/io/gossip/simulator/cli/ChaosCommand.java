@@ -3,12 +3,14 @@ package io.gossip.simulator.cli;
 import io.gossip.runtime.ConfigurationException;
 import io.gossip.runtime.Settings;
 import io.gossip.simulator.chaos.ChaosRun;
-import io.gossip.simulator.chaos.Outcome;
 import io.gossip.simulator.check.Coverage;
 import io.gossip.simulator.faults.Notation;
+import io.gossip.simulator.terminal.ParallelRuns;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.concurrent.Callable;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -57,33 +59,39 @@ final class ChaosCommand implements Callable<Integer> {
             description = "Time with faults in each run; ${DEFAULT-VALUE} by default.")
     private Duration duration;
 
+    @Mixin
+    private ParallelRuns parallel;
+
     @Option(
             names = {"-v", "--verbose"},
             description = "Also prints the command that repeats each run, and how often each event occurred.")
     private boolean verbose;
 
     @Override
-    public Integer call() {
+    public Integer call() throws InterruptedException {
         check();
         PrintWriter out = spec.commandLine().getOut();
         Coverage coverage = new Coverage();
-        int failed = 0;
-        for (int i = 0; i < runs; i++) {
-            ChaosRun run = ChaosRun.drawn(seed.seed() + i, nodes, duration);
-            Outcome outcome = run.run();
-            coverage.add(outcome.coverage());
-            out.println(outcome);
-            if (verbose && outcome.isGood()) {
-                out.println("    " + outcome.replayCommand());
-            }
-            out.flush();
-            if (!outcome.isGood()) {
-                failed++;
-                out.println("Looking for a smaller run that violates the same rule ...");
-                out.flush();
-                out.println(run.smallest(outcome));
-            }
-        }
+        AtomicInteger failed = new AtomicInteger();
+        long first = seed.seed();
+        Iterable<Integer> numbers = () -> IntStream.range(0, runs).iterator();
+        parallel.run(
+                numbers,
+                number -> ChaosRun.drawn(first + number, nodes, duration).run(),
+                (number, outcome) -> {
+                    coverage.add(outcome.coverage());
+                    out.println(outcome);
+                    if (verbose && outcome.isGood()) {
+                        out.println("    " + outcome.replayCommand());
+                    }
+                    out.flush();
+                    if (!outcome.isGood()) {
+                        failed.incrementAndGet();
+                        out.println("Looking for a smaller run that violates the same rule ...");
+                        out.flush();
+                        out.println(outcome.run().smallest(outcome));
+                    }
+                });
         if (verbose) {
             out.println("\nHow often each event occurred in all runs:\n" + coverage);
         }
@@ -91,7 +99,7 @@ final class ChaosCommand implements Callable<Integer> {
         out.println("to repeat one, use its seed: java -jar gossip-simulator.jar chaos -v --runs 1 --nodes " + nodes
                 + " --duration " + Notation.duration(duration) + " --seed " + seed.seed());
         out.flush();
-        return failed == 0 ? 0 : 1;
+        return failed.get() == 0 ? 0 : 1;
     }
 
     private void check() {

@@ -1,7 +1,9 @@
 package io.gossip.simulator.terminal;
 
 import io.gossip.runtime.Settings;
-import java.util.List;
+import java.util.ArrayDeque;
+import java.util.Iterator;
+import java.util.Queue;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -12,6 +14,9 @@ import picocli.CommandLine.Option;
 
 /** Runs the simulations of an experiment, several at the same time: a picocli mixin. */
 public final class ParallelRuns {
+
+    /** How many results of each thread may wait for an earlier one. */
+    private static final int AHEAD = 64;
 
     @Option(
             names = "--threads",
@@ -34,16 +39,19 @@ public final class ParallelRuns {
      * @param results receives each result on the calling thread, in the order of the simulations
      * @throws InterruptedException if the calling thread is interrupted
      */
-    public <T, R> void run(List<T> simulations, Function<T, R> run, BiConsumer<T, R> results)
+    public <T, R> void run(Iterable<T> simulations, Function<T, R> run, BiConsumer<T, R> results)
             throws InterruptedException {
         Settings.atLeast("--threads", threads, 1);
         ExecutorService pool = Executors.newFixedThreadPool(threads);
         try {
-            List<Future<R>> futures = simulations.stream()
-                    .map(simulation -> pool.submit(() -> run.apply(simulation)))
-                    .toList();
-            for (int i = 0; i < futures.size(); i++) {
-                results.accept(simulations.get(i), futures.get(i).get());
+            Queue<Future<R>> futures = new ArrayDeque<>();
+            Iterator<T> next = simulations.iterator();
+            for (T simulation : simulations) {
+                while (next.hasNext() && futures.size() / threads < AHEAD) {
+                    T later = next.next();
+                    futures.add(pool.submit(() -> run.apply(later)));
+                }
+                results.accept(simulation, futures.remove().get());
             }
         } catch (ExecutionException e) {
             throw new IllegalStateException("a simulation failed", e.getCause());
