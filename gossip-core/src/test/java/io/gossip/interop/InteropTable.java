@@ -18,7 +18,7 @@ final class InteropTable {
             # Interoperability
 
             Two tests with real Java and Go nodes write this page, and fail if their results differ from it: `InteropMatrixIT` the tables of memberlist,
-            `SerfMatrixIT` that of Serf. With `-Dgossip.interop.write=true` they update the page.
+            `SerfMatrixIT` that of Serf. With `-Pall-tests -Dgossip.interop.write=true` they update the page.
 
             In the tables of memberlist, a row is a setting that all nodes share, and a column is what one node does and the other one must notice.
             **yes**: a Java node did it and a Go node noticed, and the reverse. Each row was run twice, with Java joining Go and Go joining Java. The node
