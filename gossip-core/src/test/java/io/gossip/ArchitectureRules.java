@@ -39,6 +39,7 @@ final class ArchitectureRules {
 
     /** From the lowest to the highest; each layer imports only those before it. The root package is the highest. */
     private static final List<String> LAYERS = List.of(
+            "io.gossip.internal",
             "io.gossip.wire",
             "io.gossip.runtime",
             "io.gossip.transport",
@@ -98,7 +99,7 @@ final class ArchitectureRules {
                 .allowEmptyShould(true);
     }
 
-    /** Each layer imports only layers below it; the wire format and the runtime import none of ours. */
+    /** Each layer imports only layers below it; the runtime does not import the wire format. */
     static ArchRule layersImportOnlyLayersBelow() {
         return classes().should(importOnlyLayersBelow()).allowEmptyShould(true);
     }
@@ -333,7 +334,8 @@ final class ArchitectureRules {
                 int own = layerOf(type);
                 type.getDirectDependenciesFromSelf().forEach(dependency -> {
                     int other = layerOf(dependency.getTargetClass().getBaseComponentType());
-                    boolean runtimeImportsWire = own == LAYERS.indexOf("io.gossip.runtime") && other == 0;
+                    boolean runtimeImportsWire =
+                            own == LAYERS.indexOf("io.gossip.runtime") && other == LAYERS.indexOf("io.gossip.wire");
                     if (other > own || runtimeImportsWire) {
                         events.add(SimpleConditionEvent.violated(type, dependency.getDescription()));
                     }

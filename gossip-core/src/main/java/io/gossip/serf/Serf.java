@@ -1,6 +1,7 @@
 package io.gossip.serf;
 
 import io.gossip.coordinate.Coordinate;
+import io.gossip.internal.ProcessWatch;
 import io.gossip.memberlist.Environment;
 import io.gossip.memberlist.JoinResult;
 import io.gossip.memberlist.MemberlistMetrics;
@@ -112,6 +113,24 @@ public final class Serf implements AutoCloseable {
         }
     }
 
+    /** Follows the node from one run to the next. */
+    private final class CurrentWatch implements ProcessWatch {
+
+        @Override
+        public void keep(String member) {}
+
+        @Override
+        public boolean isOpen(String member) {
+            return false;
+        }
+
+        @Override
+        public boolean isGone(String member) {
+            return false;
+        }
+    }
+
+    private final ProcessWatch processWatch = new CurrentWatch();
     private final Subscriptions subscriptions;
     private final CopyOnWriteArrayList<Function<Query, BiConsumer<@Nullable QueryResult, @Nullable Throwable>>>
             queryObservers = new CopyOnWriteArrayList<>();
@@ -556,6 +575,16 @@ public final class Serf implements AutoCloseable {
             engine.node.memberlist().probeNow(name);
             promise.complete(null);
         });
+    }
+
+    /**
+     * Tells which of the members that the application calls have died. <b>Internal:</b> this method exists for the starter, and may change
+     * or disappear in any release.
+     *
+     * @return the same object for the whole life of this node, also after a {@link #restart}
+     */
+    public ProcessWatch processWatch() {
+        return processWatch;
     }
 
     /**
