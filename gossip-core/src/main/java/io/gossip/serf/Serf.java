@@ -114,7 +114,7 @@ public final class Serf implements AutoCloseable {
     }
 
     /** Follows the node from one run to the next. */
-    private final class CurrentWatch implements ProcessWatch {
+    private static final class CurrentWatch implements ProcessWatch {
 
         @Override
         public void keep(String member) {}
