@@ -1,0 +1,31 @@
+package io.gossip.applications.clients;
+
+import java.util.concurrent.atomic.AtomicInteger;
+import org.springframework.http.HttpMethod;
+
+/** One call of an application. Servers recognize its attempts by the number in the path. */
+record Call(HttpMethod method, Body body, int number) {
+
+    static final String PATH = "/orders/{number}";
+
+    /** What the interceptors and filters behind the load balancer add to each attempt. */
+    static final String HEADER = "x-token";
+
+    static final String TOKEN = "token";
+
+    private static final AtomicInteger NUMBERS = new AtomicInteger();
+
+    Call(HttpMethod method, Body body) {
+        this(method, body, NUMBERS.incrementAndGet());
+    }
+
+    /** Whether this is the first line of an attempt of this call. */
+    boolean began(String line) {
+        return line.contains("/orders/" + number + " ");
+    }
+
+    @Override
+    public String toString() {
+        return method + " " + number;
+    }
+}

@@ -1,0 +1,76 @@
+package io.gossip.applications.clients;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.awaitility.core.ConditionFactory;
+import org.springframework.boot.WebApplicationType;
+import org.springframework.boot.builder.SpringApplicationBuilder;
+import org.springframework.cloud.client.ServiceInstance;
+import org.springframework.cloud.client.discovery.DiscoveryClient;
+import org.springframework.cloud.client.loadbalancer.LoadBalancerClient;
+import org.springframework.context.ApplicationContext;
+import org.springframework.context.ConfigurableApplicationContext;
+
+/** A running application that calls the services. */
+final class Caller implements AutoCloseable {
+
+    private final ConfigurableApplicationContext context;
+    private final Map<List<Object>, Sender> senders = new HashMap<>();
+
+    Caller(boolean reactive, Retry retry, String seed) {
+        context = new SpringApplicationBuilder(reactive ? ReactiveCaller.class : ServletCaller.class, ChosenPorts.class)
+                .web(reactive ? WebApplicationType.REACTIVE : WebApplicationType.SERVLET)
+                .profiles(retry == Retry.SPRING_RETRY ? "retry" : "no-retry")
+                .run("--gossip.seeds=" + seed, "--spring.cloud.gateway.server.webflux.enabled=" + reactive);
+    }
+
+    /** The same one each time, so that it keeps its connections. */
+    Sender sender(Client client, Service service) {
+        return senders.computeIfAbsent(List.of(client, service), key -> client.create(context, service));
+    }
+
+    Set<Integer> takeChosenPorts() {
+        return context.getBean(ChosenPorts.class).take();
+    }
+
+    String gatewayAddress() {
+        return gatewayAddress(context);
+    }
+
+    static String gatewayAddress(ApplicationContext context) {
+        return "127.0.0.1:" + context.getEnvironment().getProperty("local.server.port");
+    }
+
+    /** Waits until the services have instances on these ports and on no others. */
+    void awaitInstances(Integer... ports) {
+        DiscoveryClient discovery = context.getBean(DiscoveryClient.class);
+        soon().untilAsserted(() -> assertThat(discovery.getInstances(Service.PLAIN.id()))
+                .extracting(ServiceInstance::getPort)
+                .containsExactlyInAnyOrder(ports));
+    }
+
+    /** Waits until the load balancer leaves out this server, which it only does after it was refused there. */
+    void awaitAvoiding(Server server, Service service) {
+        LoadBalancerClient balancer = context.getBean(LoadBalancerClient.class);
+        soon().alias("the caller has met the refusal")
+                .until(() -> Stream.generate(() -> balancer.choose(service.id()))
+                        .limit(2)
+                        .noneMatch(instance -> instance.getPort() == server.port()));
+    }
+
+    @Override
+    public void close() {
+        context.close();
+    }
+
+    private static ConditionFactory soon() {
+        return await().pollInSameThread().pollDelay(Duration.ZERO).pollInterval(Duration.ofMillis(2));
+    }
+}

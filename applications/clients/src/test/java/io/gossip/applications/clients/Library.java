@@ -1,0 +1,49 @@
+package io.gossip.applications.clients;
+
+import feign.hc5.ApacheHttp5Client;
+import org.springframework.boot.http.client.ClientHttpRequestFactoryBuilder;
+import org.springframework.boot.http.client.reactive.ClientHttpConnectorBuilder;
+import org.springframework.http.client.ClientHttpRequestFactory;
+import org.springframework.http.client.reactive.ClientHttpConnector;
+
+/** The HTTP library below a client, set up as Spring Boot does by default: among other things, it follows redirects. */
+enum Library {
+    APACHE,
+    JDK,
+    JETTY,
+    OK_HTTP,
+    REACTOR,
+    URL_CONNECTION;
+
+    ClientHttpRequestFactory requestFactory() {
+        return switch (this) {
+            case APACHE -> ClientHttpRequestFactoryBuilder.httpComponents().build();
+            case JDK -> ClientHttpRequestFactoryBuilder.jdk().build();
+            case JETTY -> ClientHttpRequestFactoryBuilder.jetty().build();
+            case REACTOR -> ClientHttpRequestFactoryBuilder.reactor().build();
+            case URL_CONNECTION -> ClientHttpRequestFactoryBuilder.simple().build();
+            case OK_HTTP -> throw new IllegalStateException("No request factory uses " + this);
+        };
+    }
+
+    ClientHttpConnector connector() {
+        return switch (this) {
+            case APACHE -> ClientHttpConnectorBuilder.httpComponents().build();
+            case JDK -> ClientHttpConnectorBuilder.jdk().build();
+            case JETTY -> ClientHttpConnectorBuilder.jetty().build();
+            case REACTOR -> ClientHttpConnectorBuilder.reactor().build();
+            case OK_HTTP, URL_CONNECTION -> throw new IllegalStateException("No connector uses " + this);
+        };
+    }
+
+    @SuppressWarnings("deprecation") // The older line of Spring Cloud has no successor of Client.Default.
+    feign.Client feignClient() {
+        return switch (this) {
+            case APACHE -> new ApacheHttp5Client();
+            case JDK -> new JdkFeignClient();
+            case OK_HTTP -> new feign.okhttp.OkHttpClient();
+            case URL_CONNECTION -> new feign.Client.Default(null, null);
+            case JETTY, REACTOR -> throw new IllegalStateException("No client of Feign uses " + this);
+        };
+    }
+}

@@ -1,0 +1,48 @@
+package io.gossip.applications.clients;
+
+import io.gossip.Gossip;
+import io.gossip.GossipNode;
+import io.gossip.discovery.ServiceRegistration;
+import io.gossip.discovery.ServiceTags;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/** A node of the cluster that offers a server as an instance of every service. */
+final class Member implements AutoCloseable {
+
+    private final GossipNode node;
+
+    Member(String name, String... seeds) {
+        node = Gossip.builder()
+                .name(name)
+                .bind("127.0.0.1", 0)
+                .seeds(seeds)
+                .joinLocalNodes(false)
+                // Every cell waits for two changes to spread.
+                .memberlist(
+                        config -> config.gossipInterval(Duration.ofMillis(5)).gossipNodes(8))
+                .start();
+    }
+
+    String address() {
+        return "127.0.0.1:" + node.localAddress().getPort();
+    }
+
+    void offer(Server server) {
+        List<ServiceRegistration> services = Stream.of(Service.values())
+                .map(service -> new ServiceRegistration(service.id(), server.port(), false, null, Map.of()))
+                .toList();
+        node.serf().setTags(ServiceTags.toTags(services, Map.of())).join();
+    }
+
+    void withdraw() {
+        node.serf().setTags(Map.of()).join();
+    }
+
+    @Override
+    public void close() {
+        node.shutdown();
+    }
+}
