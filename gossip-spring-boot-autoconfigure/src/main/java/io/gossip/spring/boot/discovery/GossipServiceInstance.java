@@ -5,9 +5,13 @@ import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.springframework.cloud.client.ServiceInstance;
+import org.springframework.cloud.client.loadbalancer.LoadBalancerUriTools;
 
 /** An instance of a service, offered by a member of the cluster. Immutable. */
 public final class GossipServiceInstance implements ServiceInstance {
+
+    /** {@link #getScheme}, its caller, and room for the wrappers that gateways and applications put around an instance. */
+    private static final int NEAR_FRAMES = 4;
 
     private final io.gossip.discovery.ServiceInstance instance;
     private final String host;
@@ -54,13 +58,18 @@ public final class GossipServiceInstance implements ServiceInstance {
     }
 
     /**
-     * Returns null, like Spring's own instances, so that the scheme of the request is kept: {@code ws://} stays
-     * {@code ws://}, and becomes {@code wss://} if the instance is {@linkplain #isSecure secure}. {@link #getUri} has
-     * the scheme for HTTP.
+     * Returns {@code https} or {@code http}, except to Spring Cloud's {@link LoadBalancerUriTools}, which gets null.
+     *
+     * <p>Applications build URLs from this value. That class instead lets it replace the scheme of every balanced
+     * request, so that {@code ws://} would become {@code http://}. All clients and gateways call it statically, with
+     * instances from any supplier, so only the caller tells the two uses apart.
      */
     @Override
     public @Nullable String getScheme() {
-        return null;
+        boolean balanced = StackWalker.getInstance()
+                .walk(frames -> frames.limit(NEAR_FRAMES)
+                        .anyMatch(frame -> frame.getClassName().equals(LoadBalancerUriTools.class.getName())));
+        return balanced ? null : isSecure() ? "https" : "http";
     }
 
     @Override

@@ -62,7 +62,7 @@ class GossipDiscoveryClientTest {
         assertThat(a.getHost()).isEqualTo("10.0.0.1");
         assertThat(a.getPort()).isEqualTo(8080);
         assertThat(a.isSecure()).isFalse();
-        assertThat(a.getScheme()).as("left to the request").isNull();
+        assertThat(a.getScheme()).isEqualTo("http");
         assertThat(a.getUri()).isEqualTo(URI.create("http://10.0.0.1:8080"));
         assertThat(a.getMetadata()).containsExactly(Map.entry("zone", "z1"));
         assertThat(((GossipServiceInstance) a).member()).isEqualTo("a");
@@ -132,6 +132,7 @@ class GossipDiscoveryClientTest {
         "false, http://billing/x, http://10.0.0.1:80/x",
         "false, ws://billing/x, ws://10.0.0.1:80/x",
         "true, http://billing/x, https://10.0.0.1:80/x",
+        "false, https://billing/x, https://10.0.0.1:80/x",
         "true, ws://billing/x, wss://10.0.0.1:80/x"
     })
     void leavesTheSchemeToTheRequest(String secure, URI request, URI balanced) {
@@ -140,6 +141,14 @@ class GossipDiscoveryClientTest {
         assertThat(LoadBalancerUriTools.reconstructURI(
                         client.getInstances("billing").get(0), request))
                 .isEqualTo(balanced);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false, http", "true, https"})
+    void tellsApplicationsTheScheme(String secure, String scheme) {
+        members = List.of(Members.alive("a", Map.of("service", "billing", "port", "80", "secure", secure)));
+
+        assertThat(client.getInstances("billing").get(0).getScheme()).isEqualTo(scheme);
     }
 
     @Test
