@@ -385,10 +385,10 @@ public record GossipProperties(
      *
      * @param avoidSuspected Whether to avoid instances that the cluster suspects of having failed, while enough others
      *     remain.
-     * @param learnFromCalls Whether to avoid an instance for a while after it has refused a connection from this
-     *     application.
-     * @param retryRefused Whether to repeat a call on another instance if its connection was refused. This is safe for
-     *     every HTTP method, because nothing was sent.
+     * @param learnFromCalls Whether to avoid an instance after it has refused a connection from this application, or
+     *     its process has ended. To notice that, the node keeps an idle connection to each member that is called.
+     * @param retryRefused Whether to send a call to another instance if the chosen one refuses connections. A call
+     *     that is not idempotent is still sent only once.
      */
     public record Loadbalancer(
             @DefaultValue("true") boolean avoidSuspected,

@@ -9,7 +9,7 @@ import org.springframework.cloud.client.ServiceInstance;
 /**
  * Selects the instances that callers should use: all but those that have probably failed. If that would leave out more
  * than half of them, all are used, because so many instances rarely fail at once, and the others might be overloaded. Those
- * that have probably failed come last then, since repeated calls try the instances in this order.
+ * that have probably failed come last then.
  */
 public final class PreferredInstances {
 

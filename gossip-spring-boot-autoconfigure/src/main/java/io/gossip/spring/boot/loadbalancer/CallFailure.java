@@ -7,7 +7,10 @@ import org.jspecify.annotations.Nullable;
 
 /** Classifies a failed call. HTTP clients wrap the cause in different ways. */
 public enum CallFailure {
-    /** The host, or a firewall or router on the way, refused the connection, so nothing was sent. */
+    /**
+     * A host, or a firewall or router on the way, refused a connection. The client may have sent the call before, for
+     * instance if it has followed a redirect.
+     */
     REFUSED,
     /** There was no response, or only part of it. */
     BROKEN,

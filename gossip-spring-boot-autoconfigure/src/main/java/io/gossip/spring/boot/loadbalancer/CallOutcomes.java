@@ -1,6 +1,8 @@
 package io.gossip.spring.boot.loadbalancer;
 
 import io.gossip.spring.boot.discovery.GossipServiceInstance;
+import io.gossip.spring.boot.loadbalancer.internal.Address;
+import io.gossip.spring.boot.loadbalancer.internal.Connectivity;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -11,41 +13,38 @@ import org.springframework.cloud.client.loadbalancer.Request;
 import org.springframework.cloud.client.loadbalancer.Response;
 
 /**
- * Learns from the result of every balanced call, of any client. After a refused connection, callers avoid the instance
- * from their next choice on. After this and any other connection failure, the node probes the member at once. Any
+ * Learns from every balanced call, of any client. After any connection failure, the node probes the member at once. Any
  * response shows that the instance is alive, even an error.
- *
- * <p>Only this application avoids the instance. Failed calls are not reported to the cluster, because a firewall may
- * block this caller only.
  */
 final class CallOutcomes implements LoadBalancerLifecycle<Object, Object, ServiceInstance> {
 
-    private final RefusedInstances refused;
+    private final Connectivity connectivity;
     private final Function<String, List<ServiceInstance>> members;
     private final Consumer<String> probe;
 
     /**
      * Creates the listener.
      *
-     * @param refused the instances to avoid
+     * @param connectivity keeps what is learned
      * @param members returns the instances of a service that members of the cluster offer
      * @param probe probes the member with the given name; called for each failure
      */
-    CallOutcomes(RefusedInstances refused, Function<String, List<ServiceInstance>> members, Consumer<String> probe) {
-        this.refused = refused;
+    CallOutcomes(Connectivity connectivity, Function<String, List<ServiceInstance>> members, Consumer<String> probe) {
+        this.connectivity = connectivity;
         this.members = members;
         this.probe = probe;
-    }
-
-    boolean isAvoided(ServiceInstance instance) {
-        return refused.isAvoided(instance);
     }
 
     @Override
     public void onStart(Request<Object> request) {}
 
     @Override
-    public void onStartRequest(Request<Object> request, Response<ServiceInstance> chosen) {}
+    public void onStartRequest(Request<Object> request, Response<ServiceInstance> chosen) {
+        ServiceInstance instance = chosen.getServer();
+        if (instance != null) {
+            connectivity.called(ofMember(instance));
+        }
+    }
 
     @Override
     public void onComplete(CompletionContext<Object, ServiceInstance, Object> call) {
@@ -55,30 +54,37 @@ final class CallOutcomes implements LoadBalancerLifecycle<Object, Object, Servic
             return;
         }
         if (call.status() == CompletionContext.Status.SUCCESS) {
-            refused.remove(instance);
+            connectivity.answered(instance);
         } else if (call.status() == CompletionContext.Status.FAILED) {
             failed(instance, CallFailure.of(call.getThrowable()));
         }
     }
 
+    @SuppressWarnings("FutureReturnValueIgnored") // it records its result, and cannot fail
     private void failed(ServiceInstance instance, CallFailure failure) {
-        if (failure == CallFailure.REFUSED) {
-            refused.add(instance);
+        if (failure == CallFailure.UNRELATED) {
+            return;
         }
-        if (failure != CallFailure.UNRELATED) {
-            probe(instance);
+        connectivity.callFailed(instance);
+        if (failure == CallFailure.REFUSED) {
+            connectivity.confirmRefusal(instance);
+        }
+        if (ofMember(instance) instanceof GossipServiceInstance ours) {
+            probe.accept(ours.member());
         }
     }
 
-    /** Finds the member by its address, because some clients report their own instance objects. */
-    private void probe(ServiceInstance instance) {
+    /** The instance as its member offers it, if there is one. The WebMVC gateway reports objects of its own. */
+    private ServiceInstance ofMember(ServiceInstance instance) {
+        if (instance instanceof GossipServiceInstance || instance.getServiceId() == null) {
+            return instance;
+        }
+        Address address = Address.of(instance);
         for (ServiceInstance known : members.apply(instance.getServiceId())) {
-            if (known instanceof GossipServiceInstance ours
-                    && known.getPort() == instance.getPort()
-                    && known.getHost().equals(instance.getHost())) {
-                probe.accept(ours.member());
-                return;
+            if (address.equals(Address.of(known))) {
+                return known;
             }
         }
+        return instance;
     }
 }

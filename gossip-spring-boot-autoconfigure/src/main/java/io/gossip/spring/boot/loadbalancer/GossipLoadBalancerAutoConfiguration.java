@@ -4,7 +4,12 @@ import io.gossip.GossipNode;
 import io.gossip.serf.Serf;
 import io.gossip.spring.boot.ConditionalOnSetting;
 import io.gossip.spring.boot.GossipAutoConfiguration;
+import io.gossip.spring.boot.GossipProperties;
 import io.gossip.spring.boot.discovery.CatalogView;
+import io.gossip.spring.boot.discovery.PreferredInstances;
+import io.gossip.spring.boot.loadbalancer.internal.ConnectionTests;
+import io.gossip.spring.boot.loadbalancer.internal.Connectivity;
+import io.gossip.spring.boot.loadbalancer.internal.Ranking;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
@@ -41,11 +46,27 @@ public final class GossipLoadBalancerAutoConfiguration {
                 ownZone != null ? ownZone : node.serf().self().tags().get("zone"));
     }
 
+    @Bean
+    Connectivity gossipConnectivity(Serf serf, GossipProperties properties) {
+        return new Connectivity(
+                properties.loadbalancer().learnFromCalls(),
+                serf.processWatch(),
+                new ConnectionTests()::test,
+                System::nanoTime);
+    }
+
+    @Bean
+    Ranking gossipRanking(Connectivity connectivity, GossipProperties properties) {
+        return new Ranking(
+                connectivity::isRefusing,
+                properties.loadbalancer().avoidSuspected() ? PreferredInstances::isSuspected : instance -> false);
+    }
+
     /** Spring Cloud calls this bean after each balanced call. */
     @Bean
     @ConditionalOnSetting("gossip.loadbalancer.learn-from-calls")
-    CallOutcomes gossipCallOutcomes(Serf serf, CatalogView members) {
-        return new CallOutcomes(new RefusedInstances(System::nanoTime), members::instances, serf::probeNow);
+    CallOutcomes gossipCallOutcomes(Connectivity connectivity, Serf serf, CatalogView members) {
+        return new CallOutcomes(connectivity, members::instances, serf::probeNow);
     }
 
     /** Only if Spring's cache abstraction is on the class path; the load balancer does not require it. */

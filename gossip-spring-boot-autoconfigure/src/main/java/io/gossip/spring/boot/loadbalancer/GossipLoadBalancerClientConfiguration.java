@@ -1,14 +1,11 @@
 package io.gossip.spring.boot.loadbalancer;
 
 import io.gossip.serf.Serf;
-import io.gossip.spring.boot.GossipProperties;
 import io.gossip.spring.boot.discovery.CatalogView;
-import io.gossip.spring.boot.discovery.PreferredInstances;
 import io.gossip.spring.boot.discovery.Registries;
 import io.gossip.spring.boot.discovery.UnionDiscoveryClient;
 import io.gossip.spring.boot.discovery.UnionReactiveDiscoveryClient;
-import java.util.function.Predicate;
-import org.jspecify.annotations.Nullable;
+import io.gossip.spring.boot.loadbalancer.internal.Ranking;
 import org.springframework.beans.factory.BeanFactoryUtils;
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
@@ -17,7 +14,6 @@ import org.springframework.beans.factory.config.BeanDefinition;
 import org.springframework.beans.factory.support.AbstractBeanDefinition;
 import org.springframework.beans.factory.support.BeanDefinitionRegistry;
 import org.springframework.beans.factory.support.RootBeanDefinition;
-import org.springframework.cloud.client.ServiceInstance;
 import org.springframework.cloud.client.discovery.DiscoveryClient;
 import org.springframework.cloud.client.discovery.ReactiveDiscoveryClient;
 import org.springframework.cloud.loadbalancer.annotation.LoadBalancerClientConfiguration;
@@ -51,32 +47,20 @@ public class GossipLoadBalancerClientConfiguration {
             Serf serf,
             ObjectProvider<DiscoveryClient> blocking,
             ObjectProvider<ReactiveDiscoveryClient> reactive,
-            GossipProperties properties,
-            ObjectProvider<CallOutcomes> calls) {
+            Ranking ranking) {
         Environment environment = context.getEnvironment();
         Registries registries = environment.getProperty("spring.cloud.discovery.blocking.enabled", Boolean.class, true)
                 ? UnionDiscoveryClient.registries(blocking.getIfAvailable(), members, serf::members)
                 : UnionReactiveDiscoveryClient.registries(reactive.getIfAvailable(), members, serf::members);
-        Predicate<ServiceInstance> avoided = avoided(properties, calls.getIfAvailable());
         // Each filter selects from the result of the previous one. A hint is an explicit request, a zone only a
         // preference.
         return ServiceInstanceListSupplier.builder()
                 .withBase(new GossipServiceInstanceListSupplier(
                         LoadBalancerClientFactory.getName(environment), registries))
                 .withHints()
-                .with((child, hinted) -> new PreferredInstanceListSupplier(hinted, avoided))
+                .with((child, hinted) -> new PreferredInstanceListSupplier(hinted, ranking))
                 .withZonePreference()
                 .build(context);
-    }
-
-    /**
-     * Matches instances that the cluster suspects and instances that have refused a connection. Each condition can be
-     * disabled.
-     */
-    static Predicate<ServiceInstance> avoided(GossipProperties properties, @Nullable CallOutcomes calls) {
-        Predicate<ServiceInstance> suspected =
-                properties.loadbalancer().avoidSuspected() ? PreferredInstances::isSuspected : instance -> false;
-        return calls == null ? suspected : suspected.or(calls::isAvoided);
     }
 
     /** Public for the same reason as the outer class. */

@@ -1,22 +1,22 @@
 package io.gossip.spring.boot.loadbalancer;
 
-import io.gossip.spring.boot.discovery.PreferredInstances;
+import io.gossip.spring.boot.loadbalancer.internal.Ranking;
 import java.util.List;
-import java.util.function.Predicate;
 import org.springframework.cloud.client.ServiceInstance;
 import org.springframework.cloud.client.loadbalancer.Request;
 import org.springframework.cloud.loadbalancer.core.DelegatingServiceInstanceListSupplier;
 import org.springframework.cloud.loadbalancer.core.ServiceInstanceListSupplier;
 import reactor.core.publisher.Flux;
+import reactor.core.publisher.SynchronousSink;
 
-/** Leaves out instances that have probably failed while {@linkplain PreferredInstances enough others remain}. */
+/** Leaves out instances that have probably failed while enough others remain. */
 public final class PreferredInstanceListSupplier extends DelegatingServiceInstanceListSupplier {
 
-    private final Predicate<ServiceInstance> avoided;
+    private final Ranking ranking;
 
-    PreferredInstanceListSupplier(ServiceInstanceListSupplier delegate, Predicate<ServiceInstance> avoided) {
+    PreferredInstanceListSupplier(ServiceInstanceListSupplier delegate, Ranking ranking) {
         super(delegate);
-        this.avoided = avoided;
+        this.ranking = ranking;
     }
 
     /**
@@ -26,17 +26,22 @@ public final class PreferredInstanceListSupplier extends DelegatingServiceInstan
      * @return true if other instances are preferred to it
      */
     public boolean avoids(ServiceInstance instance) {
-        return avoided.test(instance);
+        return ranking.avoids(instance);
     }
 
     @Override
     public Flux<List<ServiceInstance>> get() {
-        return delegate.get().map(all -> PreferredInstances.of(all, avoided));
+        return delegate.get().handle(this::select);
     }
 
     @Override
     @SuppressWarnings("rawtypes") // as Spring Cloud declares it
     public Flux<List<ServiceInstance>> get(Request request) {
-        return delegate.get(request).map(all -> PreferredInstances.of(all, avoided));
+        return delegate.get(request).handle(this::select);
+    }
+
+    private void select(List<ServiceInstance> all, SynchronousSink<List<ServiceInstance>> result) {
+        Ranking ofCall = Ranking.in(result.contextView());
+        result.next((ofCall != null ? ofCall : ranking).best(all));
     }
 }

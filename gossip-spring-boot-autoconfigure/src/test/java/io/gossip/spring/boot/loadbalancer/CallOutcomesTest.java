@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import io.gossip.spring.boot.discovery.GossipServiceInstance;
+import io.gossip.spring.boot.loadbalancer.internal.Connectivity;
+import io.gossip.spring.boot.loadbalancer.internal.FakeHosts;
 import io.netty.channel.ConnectTimeoutException;
 import java.io.IOException;
 import java.net.ConnectException;
@@ -34,8 +36,9 @@ class CallOutcomesTest {
     private final List<String> probed = new ArrayList<>();
     private final ServiceInstance member = new GossipServiceInstance(
             new io.gossip.discovery.ServiceInstance("id", "billing", "10.0.0.1", 8080, false, Map.of(), "node-1"));
-    private final CallOutcomes calls =
-            new CallOutcomes(new RefusedInstances(() -> 0), service -> List.of(member), probed::add);
+    private final FakeHosts hosts = new FakeHosts();
+    private final Connectivity connectivity = hosts.connectivity(true);
+    private final CallOutcomes calls = new CallOutcomes(connectivity, service -> List.of(member), probed::add);
 
     /** Has the name of Spring Security's exception for an unreachable authorization server. */
     private static final class ClientAuthorizationException extends RuntimeException {
@@ -66,8 +69,26 @@ class CallOutcomesTest {
     void avoidsRefusedInstancesAndProbesUnresponsiveOnes(Throwable failure, boolean avoided, boolean isProbed) {
         calls.onComplete(failed(failure, new DefaultResponse(member)));
 
-        assertThat(calls.isAvoided(member)).isEqualTo(avoided);
+        assertThat(connectivity.isRefusing(member)).isEqualTo(avoided);
         assertThat(probed).isEqualTo(isProbed ? List.of("node-1") : List.of());
+    }
+
+    @Test
+    void doesNotAvoidAnInstanceThatRedirectsToAClosedPort() {
+        hosts.accepting.add(8080);
+
+        calls.onComplete(failed(new ConnectException(), new DefaultResponse(member)));
+
+        assertThat(connectivity.isRefusing(member)).isFalse();
+    }
+
+    @Test
+    void watchesTheMemberOfACalledInstanceEvenIfTheClientReportsAnotherObject() {
+        ServiceInstance copy = new DefaultServiceInstance("id", "billing", "10.0.0.1", 8080, false);
+
+        calls.onStartRequest(request(), new DefaultResponse(copy));
+
+        assertThat(hosts.watched).containsExactly("node-1");
     }
 
     @Test
@@ -77,7 +98,7 @@ class CallOutcomesTest {
 
         calls.onComplete(new CompletionContext<>(Status.SUCCESS, request(), new DefaultResponse(member)));
 
-        assertThat(calls.isAvoided(member)).isFalse();
+        assertThat(connectivity.isRefusing(member)).isFalse();
         assertThat(probed).isEmpty();
     }
 
@@ -87,8 +108,8 @@ class CallOutcomesTest {
 
         calls.onComplete(failed(new ConnectException(), new DefaultResponse(other)));
 
-        assertThat(calls.isAvoided(other)).isTrue();
-        assertThat(calls.isAvoided(member)).isFalse();
+        assertThat(connectivity.isRefusing(other)).isTrue();
+        assertThat(connectivity.isRefusing(member)).isFalse();
         assertThat(probed).isEmpty();
     }
 

@@ -10,7 +10,6 @@ import io.gossip.discovery.ServiceTags;
 import io.gossip.serf.Member;
 import io.gossip.serf.Serf;
 import io.gossip.spring.boot.GossipAutoConfiguration;
-import io.gossip.spring.boot.GossipProperties;
 import io.gossip.spring.boot.Members;
 import io.gossip.spring.boot.discovery.CatalogView;
 import io.gossip.spring.boot.discovery.GossipDiscoveryClient;
@@ -19,6 +18,7 @@ import io.gossip.spring.boot.discovery.GossipDiscoveryEventsAutoConfiguration;
 import io.gossip.spring.boot.discovery.PreferredInstances;
 import io.gossip.spring.boot.discovery.Registries;
 import io.gossip.spring.boot.discovery.UnionDiscoveryClient;
+import io.gossip.spring.boot.loadbalancer.internal.Ranking;
 import java.net.ConnectException;
 import java.util.List;
 import java.util.Map;
@@ -102,13 +102,14 @@ class GossipLoadBalancerAutoConfigurationTest {
     }
 
     @Test
-    void avoidsARefusedInstanceFromTheNextChoiceOn() {
+    void avoidsAnInstanceThatRefusesConnections() {
         runner.run(context -> {
-            offer(context, inZone("z1", 8081), inZone("z1", 8082));
+            offer(context, inZone("z1", 1), inZone("z1", 2));
             await().until(() -> choose(context) != null);
             ServiceInstance refusing = choose(context);
 
             refuse(context, refusing);
+            await().until(() -> context.getBean(Ranking.class).avoids(refusing));
             for (int i = 0; i < 4; i++) {
                 assertThat(choose(context)).isNotNull().isNotEqualTo(refusing);
             }
@@ -129,9 +130,7 @@ class GossipLoadBalancerAutoConfigurationTest {
                 .instances("billing")
                 .get(0);
         runner.withPropertyValues("gossip.loadbalancer.avoid-suspected=" + avoids)
-                .run(context -> assertThat(GossipLoadBalancerClientConfiguration.avoided(
-                                        context.getBean(GossipProperties.class), null)
-                                .test(suspected))
+                .run(context -> assertThat(context.getBean(Ranking.class).avoids(suspected))
                         .isEqualTo(avoids));
     }
 
@@ -145,7 +144,7 @@ class GossipLoadBalancerAutoConfigurationTest {
 
         assertThat(new PreferredInstanceListSupplier(
                                 new GossipServiceInstanceListSupplier("billing", registries),
-                                PreferredInstances::isSuspected)
+                                new Ranking(instance -> false, PreferredInstances::isSuspected))
                         .get()
                         .blockFirst())
                 .extracting(ServiceInstance::getPort)

@@ -1,19 +1,11 @@
 package io.gossip.spring.boot.loadbalancer.retry;
 
-import io.gossip.spring.boot.loadbalancer.CallFailure;
-import java.io.IOException;
-import java.net.InetSocketAddress;
-import java.net.Socket;
+import io.gossip.spring.boot.loadbalancer.internal.Address;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Set;
-import java.util.function.BooleanSupplier;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.cloud.client.ServiceInstance;
-import org.springframework.core.NestedExceptionUtils;
 import reactor.core.publisher.Mono;
-import reactor.core.scheduler.Scheduler;
 
 /**
  * The instances that one call has been sent to. Attempts by the application's own retry are counted as well, so that
@@ -25,93 +17,39 @@ final class Attempts {
 
     private static final int MAXIMUM = 4;
 
-    private static final int CONNECT_MILLIS = 1_000;
+    /** RFC 9110, section 9.2.2. */
+    private static final Set<String> IDEMPOTENT = Set.of("GET", "HEAD", "OPTIONS", "TRACE", "PUT", "DELETE");
 
-    /** Package of {@code HttpURLConnection}, as it appears in stack traces. */
-    private static final String OLD_CLIENT = "sun.net.www.protocol.http";
-
-    private final boolean emptyPost;
-
-    private final Set<String> tried = new HashSet<>();
+    private final boolean idempotent;
+    private final Set<Address> tried = new HashSet<>();
     private @Nullable ServiceInstance last;
+    private Mono<Boolean> hasUntried = Mono.just(false);
     private int count;
-    private Mono<List<ServiceInstance>> instances = Mono.empty();
 
-    /** @param emptyPost whether the call is a POST without a body */
-    Attempts(boolean emptyPost) {
-        this.emptyPost = emptyPost;
-    }
-
-    Attempts() {
-        this(false);
+    /** @param method the HTTP method of the call */
+    Attempts(String method) {
+        this.idempotent = IDEMPOTENT.contains(method);
     }
 
     /**
      * Records an attempt.
      *
      * @param instance the instance that the call is sent to
-     * @param instances all instances that may be chosen, looked up on each subscription
+     * @param hasUntried finds out, on each subscription, whether an instance is left for another attempt
      */
-    void add(ServiceInstance instance, Mono<List<ServiceInstance>> instances) {
+    void add(ServiceInstance instance, Mono<Boolean> hasUntried) {
         count++;
         last = instance;
-        tried.add(address(instance));
-        this.instances = instances;
+        tried.add(Address.of(instance));
+        this.hasUntried = hasUntried;
     }
 
-    boolean isFirst() {
-        return count == 0;
+    Set<Address> tried() {
+        return tried;
     }
 
-    boolean include(ServiceInstance instance) {
-        return tried.contains(address(instance));
-    }
-
-    /**
-     * Whether the call may be sent to another instance after this failure.
-     *
-     * @param blocking runs what may block for a second
-     */
-    Mono<Boolean> allowAnother(Throwable failure, BooleanSupplier bodyIsUnread, Scheduler blocking) {
-        return count < MAXIMUM
-                        && CallFailure.of(failure) == CallFailure.REFUSED
-                        && !mayHaveBeenSent(failure)
-                        && bodyIsUnread.getAsBoolean()
-                ? instances
-                        .filter(all -> !all.stream().allMatch(this::include))
-                        .flatMap(all ->
-                                Mono.fromCallable(this::lastRefusesConnections).subscribeOn(blocking))
-                        .defaultIfEmpty(false)
-                : Mono.just(false);
-    }
-
-    /**
-     * Connects to the instance itself. A refused connection alone does not prove that the instance has not received the call: the client may
-     * have followed a redirect, or an interceptor of the application may have made a call of its own.
-     */
-    private boolean lastRefusesConnections() {
-        if (last == null) {
-            return false;
-        }
-        try (Socket socket = new Socket()) {
-            socket.connect(new InetSocketAddress(last.getHost(), last.getPort()), CONNECT_MILLIS);
-            return false;
-        } catch (IOException failure) {
-            return CallFailure.of(failure) == CallFailure.REFUSED;
-        }
-    }
-
-    /**
-     * {@code HttpURLConnection} repeats a POST without a body on its own and reports only the last attempt, so an
-     * earlier one may have been sent.
-     */
-    private boolean mayHaveBeenSent(Throwable failure) {
-        return emptyPost
-                && Stream.of(NestedExceptionUtils.getMostSpecificCause(failure).getStackTrace())
-                        .anyMatch(element -> element.getClassName().startsWith(OLD_CLIENT));
-    }
-
-    private static String address(ServiceInstance instance) {
-        return instance.getHost() + ":" + instance.getPort();
+    /** The instance of the last attempt, if the call may be sent again and another instance is left; else empty. */
+    Mono<ServiceInstance> lastIfRepeatable() {
+        return idempotent && count < MAXIMUM ? Mono.justOrEmpty(last).filterWhen(instance -> hasUntried) : Mono.empty();
     }
 }

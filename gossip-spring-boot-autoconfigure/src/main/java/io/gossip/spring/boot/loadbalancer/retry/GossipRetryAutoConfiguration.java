@@ -1,16 +1,16 @@
 package io.gossip.spring.boot.loadbalancer.retry;
 
 import feign.Capability;
-import io.gossip.GossipNode;
 import io.gossip.spring.boot.ConditionalOnSetting;
-import io.gossip.spring.boot.GossipAutoConfiguration;
+import io.gossip.spring.boot.loadbalancer.GossipLoadBalancerAutoConfiguration;
+import io.gossip.spring.boot.loadbalancer.internal.Connectivity;
+import org.springframework.aot.hint.MemberCategory;
+import org.springframework.aot.hint.annotation.RegisterReflection;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
-import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
-import org.springframework.cloud.client.ConditionalOnDiscoveryEnabled;
 import org.springframework.cloud.client.loadbalancer.BlockingLoadBalancerInterceptor;
 import org.springframework.cloud.client.loadbalancer.LoadBalancerAutoConfiguration;
 import org.springframework.cloud.client.loadbalancer.RestTemplateCustomizer;
@@ -18,6 +18,7 @@ import org.springframework.cloud.client.loadbalancer.reactive.LoadBalancedExchan
 import org.springframework.cloud.gateway.filter.ReactiveLoadBalancerClientFilter;
 import org.springframework.cloud.gateway.server.mvc.handler.HandlerFunctionDefinition;
 import org.springframework.cloud.loadbalancer.annotation.LoadBalancerClients;
+import org.springframework.cloud.loadbalancer.core.DelegatingServiceInstanceListSupplier;
 import org.springframework.cloud.loadbalancer.support.LoadBalancerClientFactory;
 import org.springframework.cloud.openfeign.loadbalancer.FeignBlockingLoadBalancerClient;
 import org.springframework.context.annotation.Bean;
@@ -27,21 +28,23 @@ import org.springframework.web.client.RestTemplate;
 import org.springframework.web.reactive.function.client.WebClient;
 
 /**
- * Repeats a call on another instance if its connection was refused. This is safe for every HTTP method, because nothing
- * was sent. Other failures are left to the retry that the application has configured.
+ * Sends a call to another instance if the chosen one refuses connections. An idempotent call is repeated there. Any
+ * other call is sent only once, so its instance is tested first if there is a doubt. Other failures are left to the
+ * retry that the application has configured.
  */
-@AutoConfiguration(after = GossipAutoConfiguration.class, before = LoadBalancerAutoConfiguration.class)
+@AutoConfiguration(after = GossipLoadBalancerAutoConfiguration.class, before = LoadBalancerAutoConfiguration.class)
 @ConditionalOnClass(LoadBalancerClientFactory.class)
-@ConditionalOnDiscoveryEnabled
-@ConditionalOnBean(GossipNode.class)
-@ConditionalOnBooleanProperty(name = "spring.cloud.loadbalancer.enabled", matchIfMissing = true)
+@ConditionalOnBean(Connectivity.class)
 @ConditionalOnSetting("gossip.loadbalancer.retry-refused")
 @LoadBalancerClients(defaultConfiguration = RetryClientConfiguration.class)
+@RegisterReflection(
+        classes = DelegatingServiceInstanceListSupplier.class,
+        memberCategories = MemberCategory.ACCESS_DECLARED_FIELDS)
 public final class GossipRetryAutoConfiguration {
 
     @Bean
-    RefusedCalls gossipRefusedCalls() {
-        return new RefusedCalls();
+    RefusedCalls gossipRefusedCalls(Connectivity connectivity) {
+        return new RefusedCalls(connectivity);
     }
 
     @Configuration(proxyBeanMethods = false)

@@ -1,5 +1,8 @@
 package io.gossip.spring.boot.loadbalancer.retry;
 
+import io.gossip.spring.boot.loadbalancer.CallFailure;
+import io.gossip.spring.boot.loadbalancer.internal.Connectivity;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Mono;
@@ -8,8 +11,11 @@ import reactor.util.context.ContextView;
 import reactor.util.retry.Retry;
 
 /**
- * Repeats a balanced call while connections are refused and there is an untried instance. Each client calls this
+ * Repeats an idempotent call while its instances refuse connections and there is an untried one. Each client calls this
  * outside its load balancer, which therefore chooses an instance for every attempt and reports the result.
+ *
+ * <p>Other calls are never repeated, because no client proves that it has sent nothing. Clients retry and follow
+ * redirects by themselves, and report only their last failure.
  *
  * <p>The load balancer looks up the {@link Attempts} of the current call here. Blocking clients call it on the thread
  * of the call, reactive clients within the Reactor context of the call.
@@ -20,13 +26,19 @@ final class RefusedCalls {
     @SuppressWarnings("ThreadLocalUsage")
     private final ThreadLocal<@Nullable Attempts> ofThread = new ThreadLocal<>();
 
+    private final Connectivity connectivity;
+
+    RefusedCalls(Connectivity connectivity) {
+        this.connectivity = connectivity;
+    }
+
     /** A blocking call through a load balancer. */
     @FunctionalInterface
     interface Call<T, E extends Exception> {
         T send() throws E;
     }
 
-    <T, E extends Exception> T repeat(Attempts attempts, BooleanSupplier bodyIsUnread, Call<T, E> call) throws E {
+    <T, E extends Exception> T repeat(Attempts attempts, BooleanSupplier bodyIsIntact, Call<T, E> call) throws E {
         Attempts outer = ofThread.get();
         ofThread.set(attempts);
         try {
@@ -34,8 +46,8 @@ final class RefusedCalls {
                 try {
                     return call.send();
                 } catch (Exception failure) {
-                    if (!Boolean.TRUE.equals(attempts.allowAnother(failure, bodyIsUnread, Schedulers.immediate())
-                            .block())) {
+                    if (!Boolean.TRUE.equals(
+                            mayRepeat(attempts, bodyIsIntact, failure).block())) {
                         throw failure;
                     }
                 }
@@ -49,11 +61,31 @@ final class RefusedCalls {
         }
     }
 
-    <T> Mono<T> repeat(Attempts attempts, BooleanSupplier bodyIsUnread, Mono<T> call) {
-        return call.retryWhen(Retry.from(failures -> failures.concatMap(
-                        failed -> attempts.allowAnother(failed.failure(), bodyIsUnread, Schedulers.boundedElastic())
+    <T> Mono<T> repeat(Attempts attempts, BooleanSupplier bodyIsIntact, Mono<T> call) {
+        return call.retryWhen(Retry.from(failures ->
+                        failures.concatMap(failed -> mayRepeat(attempts, bodyIsIntact, failed.failure())
                                 .flatMap(allowed -> allowed ? Mono.just(failed) : Mono.error(failed.failure())))))
                 .contextWrite(context -> context.put(Attempts.class, attempts));
+    }
+
+    /** Never fails, so that the caller gets the failure of its call. */
+    private Mono<Boolean> mayRepeat(Attempts attempts, BooleanSupplier bodyIsIntact, Throwable failure) {
+        return CallFailure.of(failure) == CallFailure.REFUSED && bodyIsIntact.getAsBoolean()
+                ? attempts.lastIfRepeatable()
+                        .flatMap(last -> await(connectivity.confirmRefusal(last)))
+                        .defaultIfEmpty(false)
+                        .onErrorReturn(false)
+                : Mono.just(false);
+    }
+
+    /**
+     * Waits for a connection test. The call stays on its thread if that may block, because later filters may read
+     * thread-local values, such as the current user.
+     */
+    static <T> Mono<T> await(CompletableFuture<T> test) {
+        return Schedulers.isInNonBlockingThread()
+                ? Mono.fromFuture(test, true).publishOn(Schedulers.parallel())
+                : Mono.just(test.join());
     }
 
     /** The attempts of the blocking call on this thread. */

@@ -2,7 +2,6 @@ package io.gossip.spring.boot.loadbalancer.retry;
 
 import feign.Capability;
 import feign.Client;
-import feign.Request;
 import org.springframework.aot.hint.annotation.Reflective;
 import org.springframework.cloud.openfeign.loadbalancer.FeignBlockingLoadBalancerClient;
 import org.springframework.cloud.openfeign.loadbalancer.RetryableFeignBlockingLoadBalancerClient;
@@ -33,9 +32,7 @@ public final class RetryCapability implements Capability, Ordered {
         return client instanceof FeignBlockingLoadBalancerClient
                         || client instanceof RetryableFeignBlockingLoadBalancerClient
                 ? (request, options) -> calls.repeat(
-                        new Attempts(request.body() == null && request.httpMethod() == Request.HttpMethod.POST),
-                        () -> true,
-                        () -> client.execute(request, options))
+                        new Attempts(request.httpMethod().name()), () -> true, () -> client.execute(request, options))
                 : client;
     }
 }

@@ -1,6 +1,8 @@
 package io.gossip.spring.boot.loadbalancer.retry;
 
-import org.springframework.beans.factory.ObjectProvider;
+import io.gossip.spring.boot.loadbalancer.internal.Connectivity;
+import io.gossip.spring.boot.loadbalancer.internal.Ranking;
+import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.cloud.loadbalancer.core.RandomLoadBalancer;
 import org.springframework.cloud.loadbalancer.core.ReactorServiceInstanceLoadBalancer;
@@ -10,8 +12,8 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
 /**
- * Makes repeated calls choose an instance that has not been tried. Part of the child context that Spring Cloud creates
- * for each service.
+ * Makes the load balancer of a service choose by the {@link Ranking}. Part of the child context that Spring Cloud
+ * creates for each service.
  *
  * <p>Public only because code that Spring generates ahead of time refers to it from a package of Spring Cloud.
  */
@@ -19,19 +21,16 @@ import org.springframework.context.annotation.Configuration;
 public class RetryClientConfiguration {
 
     @Bean
-    static UntriedFirst gossipUntriedFirst(
-            ObjectProvider<ServiceInstanceListSupplier> suppliers, ObjectProvider<RefusedCalls> calls) {
-        return new UntriedFirst(suppliers, calls);
+    static Wrapper gossipRankingLoadBalancer(BeanFactory beans) {
+        return new Wrapper(beans);
     }
 
-    static final class UntriedFirst implements BeanPostProcessor {
+    static final class Wrapper implements BeanPostProcessor {
 
-        private final ObjectProvider<ServiceInstanceListSupplier> suppliers;
-        private final ObjectProvider<RefusedCalls> calls;
+        private final BeanFactory beans;
 
-        UntriedFirst(ObjectProvider<ServiceInstanceListSupplier> suppliers, ObjectProvider<RefusedCalls> calls) {
-            this.suppliers = suppliers;
-            this.calls = calls;
+        Wrapper(BeanFactory beans) {
+            this.beans = beans;
         }
 
         /**
@@ -41,8 +40,12 @@ public class RetryClientConfiguration {
         @Override
         public Object postProcessAfterInitialization(Object bean, String name) {
             return bean.getClass() == RoundRobinLoadBalancer.class || bean.getClass() == RandomLoadBalancer.class
-                    ? new UntriedFirstLoadBalancer(
-                            (ReactorServiceInstanceLoadBalancer) bean, suppliers, calls.getObject())
+                    ? new RankingLoadBalancer(
+                            (ReactorServiceInstanceLoadBalancer) bean,
+                            new SupplierChain(beans.getBeanProvider(ServiceInstanceListSupplier.class)),
+                            beans.getBean(Ranking.class),
+                            beans.getBean(Connectivity.class),
+                            beans.getBean(RefusedCalls.class))
                     : bean;
         }
     }

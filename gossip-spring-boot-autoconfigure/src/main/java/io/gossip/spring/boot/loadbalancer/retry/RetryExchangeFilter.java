@@ -2,22 +2,20 @@ package io.gossip.spring.boot.loadbalancer.retry;
 
 import jakarta.annotation.Priority;
 import java.util.concurrent.atomic.AtomicBoolean;
-import org.reactivestreams.Publisher;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.cloud.client.loadbalancer.reactive.LoadBalancedExchangeFilterFunction;
-import org.springframework.core.io.buffer.DataBuffer;
-import org.springframework.http.client.reactive.ClientHttpRequest;
-import org.springframework.http.client.reactive.ClientHttpRequestDecorator;
 import org.springframework.util.function.SingletonSupplier;
+import org.springframework.web.reactive.function.BodyInserters;
 import org.springframework.web.reactive.function.client.ClientRequest;
 import org.springframework.web.reactive.function.client.ClientResponse;
 import org.springframework.web.reactive.function.client.ExchangeFunction;
-import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
 /**
- * Repeats refused calls of {@code WebClient}, unless their body has been read: it may be a stream that can be read only
- * once. Wraps Spring Cloud's load balancing filter.
+ * Repeats refused calls of {@code WebClient}. Wraps Spring Cloud's load balancing filter.
+ *
+ * <p>A call is not repeated once the connector has asked for its body, because the source of the body may deliver it
+ * only once. Reactor Netty asks after it has connected, other connectors do so before.
  */
 @Priority(0)
 final class RetryExchangeFilter implements LoadBalancedExchangeFilterFunction {
@@ -36,36 +34,23 @@ final class RetryExchangeFilter implements LoadBalancedExchangeFilterFunction {
     @Override
     public Mono<ClientResponse> filter(ClientRequest request, ExchangeFunction next) {
         return Mono.defer(() -> {
-            AtomicBoolean read = new AtomicBoolean();
-            ClientRequest watched = ClientRequest.from(request)
-                    .body((message, context) -> request.body().insert(new WatchedBody(message, read), context))
-                    .build();
+            AtomicBoolean asked = new AtomicBoolean();
             return calls.repeat(
-                    new Attempts(), () -> !read.get(), balancer.obtain().filter(watched, next));
+                    new Attempts(request.method().name()),
+                    () -> !asked.get(),
+                    balancer.obtain().filter(watchBody(request, asked), next));
         });
     }
 
-    private static final class WatchedBody extends ClientHttpRequestDecorator {
-
-        private final AtomicBoolean read;
-
-        WatchedBody(ClientHttpRequest message, AtomicBoolean read) {
-            super(message);
-            this.read = read;
-        }
-
-        /** Keeps a {@code Mono}, because connectors send it as a single buffer. */
-        @Override
-        public Mono<Void> writeWith(Publisher<? extends DataBuffer> body) {
-            return super.writeWith(
-                    body instanceof Mono<? extends DataBuffer> single
-                            ? single.doOnSubscribe(subscription -> read.set(true))
-                            : Flux.from(body).doOnSubscribe(subscription -> read.set(true)));
-        }
-
-        @Override
-        public Mono<Void> writeAndFlushWith(Publisher<? extends Publisher<? extends DataBuffer>> body) {
-            return super.writeAndFlushWith(Flux.from(body).doOnSubscribe(subscription -> read.set(true)));
-        }
+    @SuppressWarnings("ReferenceEquality") // all requests without a body share one inserter
+    private static ClientRequest watchBody(ClientRequest request, AtomicBoolean asked) {
+        return request.body() == BodyInserters.empty()
+                ? request
+                : ClientRequest.from(request)
+                        .body((message, context) -> {
+                            asked.set(true);
+                            return request.body().insert(message, context);
+                        })
+                        .build();
     }
 }

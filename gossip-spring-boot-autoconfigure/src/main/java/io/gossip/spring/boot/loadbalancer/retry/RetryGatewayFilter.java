@@ -47,8 +47,10 @@ final class RetryGatewayFilter implements GlobalFilter, Ordered {
         ServerWebExchange watched = exchange.mutate()
                 .request(new WatchedBody(exchange.getRequest(), read))
                 .build();
-        Attempts attempts =
-                (Attempts) exchange.getAttributes().computeIfAbsent(Attempts.class.getName(), name -> new Attempts());
+        Attempts attempts = (Attempts) exchange.getAttributes()
+                .computeIfAbsent(
+                        Attempts.class.getName(),
+                        name -> new Attempts(exchange.getRequest().getMethod().name()));
         return calls.repeat(
                 attempts, () -> !read.get() && !exchange.getResponse().isCommitted(), Mono.defer(() -> {
                     exchange.getAttributes().put(GATEWAY_REQUEST_URL_ATTR, url);

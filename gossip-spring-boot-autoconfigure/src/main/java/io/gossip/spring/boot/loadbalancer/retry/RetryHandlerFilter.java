@@ -1,6 +1,5 @@
 package io.gossip.spring.boot.loadbalancer.retry;
 
-import jakarta.servlet.ServletInputStream;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
@@ -8,7 +7,6 @@ import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.cloud.gateway.server.mvc.config.RouteProperties;
 import org.springframework.cloud.gateway.server.mvc.handler.HandlerFunctionDefinition;
-import org.springframework.util.ClassUtils;
 import org.springframework.web.servlet.function.HandlerFilterFunction;
 import org.springframework.web.servlet.function.HandlerFunction;
 import org.springframework.web.servlet.function.ServerRequest;
@@ -16,13 +14,10 @@ import org.springframework.web.servlet.function.ServerResponse;
 
 /**
  * Repeats refused calls of the WebMVC gateway. Runs directly before its load balancer, and so inside a route's
- * {@code Retry} filter. The body of a request arrives only once, so a call is not repeated after its body has been
- * read.
+ * {@code Retry} filter. A call with a body is not repeated: the body arrives only once, and the servlet API does not
+ * tell whether the client has read a part of it.
  */
 final class RetryHandlerFilter implements HandlerFilterFunction<ServerResponse, ServerResponse> {
-
-    /** Jetty's client reads the body before it is connected. */
-    private static final boolean READS_EARLY = ClassUtils.isPresent("org.eclipse.jetty.client.HttpClient", null);
 
     private final RefusedCalls calls;
 
@@ -32,14 +27,13 @@ final class RetryHandlerFilter implements HandlerFilterFunction<ServerResponse, 
 
     @Override
     public ServerResponse filter(ServerRequest request, HandlerFunction<ServerResponse> next) throws Exception {
-        ServletInputStream body = request.servletRequest().getInputStream();
-        boolean empty = body.isFinished();
+        boolean empty = request.servletRequest().getInputStream().isFinished();
         Attempts attempts = (Attempts) request.servletRequest().getAttribute(Attempts.class.getName());
         if (attempts == null) {
-            attempts = new Attempts();
+            attempts = new Attempts(request.method().name());
             request.servletRequest().setAttribute(Attempts.class.getName(), attempts);
         }
-        return calls.repeat(attempts, () -> empty || (!READS_EARLY && !body.isFinished()), () -> next.handle(request));
+        return calls.repeat(attempts, () -> empty, () -> next.handle(request));
     }
 
     /**

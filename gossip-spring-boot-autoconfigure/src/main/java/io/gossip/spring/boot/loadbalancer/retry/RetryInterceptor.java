@@ -2,9 +2,11 @@ package io.gossip.spring.boot.loadbalancer.retry;
 
 import jakarta.annotation.Priority;
 import java.io.IOException;
+import java.util.HashMap;
+import java.util.Map;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.cloud.client.loadbalancer.BlockingLoadBalancerInterceptor;
-import org.springframework.http.HttpMethod;
+import org.springframework.http.HttpHeaders;
 import org.springframework.http.HttpRequest;
 import org.springframework.http.client.ClientHttpRequestExecution;
 import org.springframework.http.client.ClientHttpResponse;
@@ -32,7 +34,36 @@ final class RetryInterceptor implements BlockingLoadBalancerInterceptor {
     @Override
     public ClientHttpResponse intercept(HttpRequest request, byte[] body, ClientHttpRequestExecution execution)
             throws IOException {
-        Attempts attempts = new Attempts(body.length == 0 && HttpMethod.POST.equals(request.getMethod()));
-        return calls.repeat(attempts, () -> true, () -> balancer.obtain().intercept(request, body, execution));
+        ClientHttpRequestExecution attempt = undoneOnFailure(request, execution);
+        return calls.repeat(
+                new Attempts(request.getMethod().name()),
+                () -> true,
+                () -> balancer.obtain().intercept(request, body, attempt));
+    }
+
+    /**
+     * Later interceptors and Spring Cloud's transformers change the request in place, and do so again in the next
+     * attempt, whether this class or Spring's retry makes it. So a failed attempt leaves the request as it was.
+     */
+    private static ClientHttpRequestExecution undoneOnFailure(
+            HttpRequest request, ClientHttpRequestExecution execution) {
+        HttpHeaders headers = HttpHeaders.copyOf(request.getHeaders());
+        Map<String, Object> attributes = new HashMap<>(request.getAttributes());
+        return (changed, body) -> {
+            try {
+                return execution.execute(changed, body);
+            } catch (IOException | RuntimeException failure) {
+                // What is unchanged may be read-only.
+                if (!request.getHeaders().equals(headers)) {
+                    request.getHeaders().clear();
+                    request.getHeaders().addAll(headers);
+                }
+                if (!request.getAttributes().equals(attributes)) {
+                    request.getAttributes().clear();
+                    request.getAttributes().putAll(attributes);
+                }
+                throw failure;
+            }
+        };
     }
 }

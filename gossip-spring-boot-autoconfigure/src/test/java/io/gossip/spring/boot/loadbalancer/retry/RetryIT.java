@@ -99,15 +99,9 @@ class RetryIT {
     @EnumSource
     void callsReachTheLastInstanceThatIsLeft(Client client) {
         try (var caller = start(inventory.mostlyDead(), "gossip.loadbalancer.learn-from-calls=true")) {
-            int failed = 0;
             for (int call = 0; call < 5 * CALLS; call++) {
-                try {
-                    client.send(caller, HttpMethod.POST, "/echo", "jug");
-                } catch (RuntimeException refused) {
-                    failed++;
-                }
+                assertThat(client.send(caller, HttpMethod.POST, "/echo", "jug")).isEqualTo("POST jug");
             }
-            assertThat(failed).as("a call that meets four dead instances first").isLessThanOrEqualTo(1);
         }
         inventory.calls();
     }

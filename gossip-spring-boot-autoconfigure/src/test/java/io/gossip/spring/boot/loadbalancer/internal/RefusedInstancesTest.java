@@ -1,4 +1,4 @@
-package io.gossip.spring.boot.loadbalancer;
+package io.gossip.spring.boot.loadbalancer.internal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,4 +1,4 @@
-package io.gossip.spring.boot.loadbalancer;
+package io.gossip.spring.boot.loadbalancer.internal;
 
 import java.time.Duration;
 import java.util.ArrayList;
@@ -9,8 +9,7 @@ import org.springframework.cloud.client.ServiceInstance;
 
 /**
  * The instances that have refused a connection from this application. Each is avoided for a while, and twice as long
- * after each further refusal, until a call succeeds. Instances are identified by host and port, because any registry
- * may list them.
+ * after each further refusal, until it answers.
  *
  * <p>Every choice of an instance reads this list, but only refusals change it. So it is a short immutable list that is
  * replaced as a whole: reading needs no lock and allocates nothing.
@@ -25,10 +24,10 @@ final class RefusedInstances {
     /** Maximum number of entries; the one with the oldest refusal is dropped first. */
     static final int MOST = 100;
 
-    private record Refused(String host, int port, long nanos, long untilNanos) {
+    private record Refused(Address address, long nanos, long untilNanos) {
 
         boolean is(ServiceInstance instance) {
-            return port == instance.getPort() && host.equals(instance.getHost());
+            return address.equals(Address.of(instance));
         }
     }
 
@@ -57,8 +56,7 @@ final class RefusedInstances {
         } else if (next.size() == MOST) {
             next.remove(0);
         }
-        next.add(new Refused(
-                String.valueOf(instance.getHost()), instance.getPort(), nanos, nanoTime.getAsLong() + nanos));
+        next.add(new Refused(Address.of(instance), nanos, nanoTime.getAsLong() + nanos));
         all = List.copyOf(next);
     }
 

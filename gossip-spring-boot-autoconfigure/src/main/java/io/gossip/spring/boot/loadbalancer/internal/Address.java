@@ -1,0 +1,24 @@
+package io.gossip.spring.boot.loadbalancer.internal;
+
+import org.springframework.cloud.client.ServiceInstance;
+
+/**
+ * Identifies an instance. The objects do not, because any registry may list it, and some clients report objects of
+ * their own.
+ *
+ * @param host the host, as the instance names it
+ * @param port the port
+ */
+public record Address(String host, int port) {
+
+    /**
+     * Where calls to an instance go.
+     *
+     * @param instance an instance of any registry
+     * @return its address, with the default port of its scheme if it names none
+     */
+    public static Address of(ServiceInstance instance) {
+        int port = instance.getPort();
+        return new Address(String.valueOf(instance.getHost()), port >= 0 ? port : instance.isSecure() ? 443 : 80);
+    }
+}

@@ -1,0 +1,185 @@
+package io.gossip.spring.boot.loadbalancer.internal;
+
+import io.gossip.internal.ProcessWatch;
+import io.gossip.spring.boot.discovery.GossipServiceInstance;
+import io.gossip.spring.boot.loadbalancer.internal.ConnectionTests.Result;
+import java.time.Duration;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+import java.util.function.LongSupplier;
+import org.springframework.cloud.client.ServiceInstance;
+
+/**
+ * What this application knows about which instances accept its connections. It learns from the results of calls, from
+ * {@link ConnectionTests}, and from the {@link ProcessWatch} of its node. It tells the cluster nothing, because a
+ * firewall may block this caller only.
+ */
+public final class Connectivity {
+
+    /** How long an answer shows that an instance accepts connections, unless its process is watched. */
+    static final Duration ANSWER_HOLDS_FOR = Duration.ofSeconds(1);
+
+    /** With more entries than this, those without a recent answer are dropped. That costs each a further test. */
+    static final int MANY = 4_096;
+
+    /** Limits how often calls write to memory that they share. */
+    private static final long PRECISION_NANOS = ANSWER_HOLDS_FOR.toNanos() / 10;
+
+    /**
+     * Why an instance needs no test.
+     *
+     * @param nanos when it last accepted a connection or answered
+     * @param testable false after a test without a result; the client may reach the instance through a proxy
+     */
+    private record Accepted(long nanos, boolean testable) {}
+
+    private final boolean avoids;
+    private final ProcessWatch processes;
+    private final Function<Address, CompletableFuture<Result>> tests;
+    private final LongSupplier nanoTime;
+    private final RefusedInstances refused;
+    private final Map<Address, Accepted> accepted = new ConcurrentHashMap<>();
+
+    /**
+     * Creates the object without any knowledge.
+     *
+     * @param avoids whether to remember refusals, so that calls avoid such instances
+     * @param processes knows whether the processes of members are running
+     * @param tests tests whether an address accepts connections
+     * @param nanoTime the clock
+     */
+    public Connectivity(
+            boolean avoids,
+            ProcessWatch processes,
+            Function<Address, CompletableFuture<Result>> tests,
+            LongSupplier nanoTime) {
+        this.avoids = avoids;
+        this.processes = processes;
+        this.tests = tests;
+        this.nanoTime = nanoTime;
+        this.refused = new RefusedInstances(nanoTime);
+    }
+
+    /**
+     * Whether an instance has recently refused a connection, or its process has ended. Takes no lock.
+     *
+     * @param instance an instance of any registry
+     * @return true if calls should avoid it
+     */
+    public boolean isRefusing(ServiceInstance instance) {
+        return avoids
+                && (refused.isAvoided(instance)
+                        || (instance instanceof GossipServiceInstance ours && processes.isGone(ours.member())));
+    }
+
+    /**
+     * Whether there is a doubt that an instance accepts connections, and a test can remove it.
+     *
+     * @param instance an instance of any registry
+     * @return false if it has just answered, or has answered at any time and its process is known to be running
+     */
+    public boolean needsTest(ServiceInstance instance) {
+        Accepted known = accepted.get(Address.of(instance));
+        return known == null
+                || (known.testable
+                        && !(instance instanceof GossipServiceInstance ours && processes.isOpen(ours.member()))
+                        && nanoTime.getAsLong() - known.nanos >= ANSWER_HOLDS_FOR.toNanos());
+    }
+
+    /**
+     * Whether tests of an instance tell anything.
+     *
+     * @param instance an instance of any registry
+     * @return false after a test without a result, until a call fails
+     */
+    public boolean isTestable(ServiceInstance instance) {
+        Accepted known = accepted.get(Address.of(instance));
+        return known == null || known.testable;
+    }
+
+    /**
+     * Tests whether an instance accepts connections, and remembers it if it does.
+     *
+     * @param instance an instance of any registry
+     * @return completes normally within half a second
+     */
+    public CompletableFuture<Result> test(ServiceInstance instance) {
+        return tests.apply(Address.of(instance)).thenApply(result -> {
+            if (result == Result.ACCEPTED) {
+                answered(instance);
+            } else if (result == Result.UNKNOWN) {
+                remember(Address.of(instance), false);
+            }
+            return result;
+        });
+    }
+
+    /**
+     * Tests an instance after a client has reported a refused connection, and avoids it unless it accepts. No answer
+     * confirms the report, because Windows takes two seconds to report a refusal.
+     *
+     * @param instance the instance that the call was sent to
+     * @return whether it was this instance that refused; completes normally within half a second
+     */
+    public CompletableFuture<Boolean> confirmRefusal(ServiceInstance instance) {
+        return test(instance).thenApply(result -> {
+            if (result != Result.ACCEPTED) {
+                refused(instance);
+            }
+            return result != Result.ACCEPTED;
+        });
+    }
+
+    /**
+     * Records that an instance is called, so that its process is watched.
+     *
+     * @param instance an instance of any registry
+     */
+    public void called(ServiceInstance instance) {
+        if (instance instanceof GossipServiceInstance ours) {
+            processes.keep(ours.member());
+        }
+    }
+
+    /**
+     * Records an answer of an instance, even an error.
+     *
+     * @param instance an instance of any registry
+     */
+    public void answered(ServiceInstance instance) {
+        refused.remove(instance);
+        Address address = Address.of(instance);
+        Accepted known = accepted.get(address);
+        if (known == null || nanoTime.getAsLong() - known.nanos >= PRECISION_NANOS) {
+            remember(address, known == null || known.testable);
+        }
+    }
+
+    /**
+     * Records that a call got no answer, so that earlier answers no longer count.
+     *
+     * @param instance an instance of any registry
+     */
+    public void callFailed(ServiceInstance instance) {
+        accepted.remove(Address.of(instance));
+    }
+
+    /**
+     * Records that an instance refuses connections.
+     *
+     * @param instance an instance of any registry
+     */
+    public void refused(ServiceInstance instance) {
+        callFailed(instance);
+        refused.add(instance);
+    }
+
+    private void remember(Address address, boolean testable) {
+        long now = nanoTime.getAsLong();
+        if (accepted.put(address, new Accepted(now, testable)) == null && accepted.size() > MANY) {
+            accepted.values().removeIf(known -> now - known.nanos >= ANSWER_HOLDS_FOR.toNanos());
+        }
+    }
+}

@@ -1,0 +1,111 @@
+package io.gossip.spring.boot.loadbalancer.retry;
+
+import static io.gossip.spring.boot.loadbalancer.internal.FakeHosts.instance;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.gossip.discovery.ServiceCatalog;
+import io.gossip.serf.Member;
+import io.gossip.spring.boot.Members;
+import io.gossip.spring.boot.discovery.CatalogView;
+import io.gossip.spring.boot.discovery.UnionDiscoveryClient;
+import io.gossip.spring.boot.loadbalancer.GossipServiceInstanceListSupplier;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class RankingLoadBalancerTest {
+
+    private final Balancer balancer = new Balancer(3);
+
+    @ParameterizedTest
+    @ValueSource(strings = {"POST", "PATCH", "PUT", "DELETE"})
+    void testsInstancesUntilOneAcceptsIfTheCallMayNotBeRepeatable(String method) {
+        balancer.hosts.accepting.add(3);
+
+        assertThat(balancer.choose(method)).isEqualTo(3);
+        assertThat(balancer.connectivity.isRefusing(instance(1))).isTrue();
+    }
+
+    @Test
+    void doesNotTestForACallThatCanBeRepeated() {
+        assertThat(balancer.choose("GET")).isEqualTo(1);
+        assertThat(balancer.hosts.tested).isEmpty();
+    }
+
+    @Test
+    void testsAnInstanceOnceForManyCalls() {
+        balancer.hosts.accepting.add(1);
+
+        assertThat(List.of(balancer.choose("POST"), balancer.choose("POST"))).containsOnly(1);
+        assertThat(balancer.hosts.tested).containsExactly(1);
+    }
+
+    @Test
+    void doesNotTestTheOnlyInstance() {
+        List<Member> members = List.of(Members.alive("a", Map.of("service", "inventory", "port", "1")));
+        Balancer single = new Balancer(new GossipServiceInstanceListSupplier(
+                "inventory",
+                UnionDiscoveryClient.registries(
+                        null, new CatalogView(new ServiceCatalog(() -> members)), () -> members)));
+
+        assertThat(single.choose("POST")).isEqualTo(1);
+        assertThat(single.hosts.tested).isEmpty();
+    }
+
+    /** As for a client that may only reach its instances through a proxy. */
+    @Test
+    void keepsTheChoiceAndAvoidsNothingIfAllInstancesRefuseTheTest() {
+        assertThat(balancer.choose("POST")).isEqualTo(1);
+        assertThat(List.of(instance(1), instance(2), instance(3))).noneMatch(balancer.connectivity::isRefusing);
+    }
+
+    @Test
+    void keepsTheChoiceIfTheTestHasNoResult() {
+        balancer.hosts.silent.add(1);
+        balancer.hosts.accepting.add(2);
+
+        assertThat(balancer.choose("POST")).isEqualTo(1);
+    }
+
+    @Test
+    void testsAtMostSixteenInstancesForOneCall() {
+        Balancer many = new Balancer(100);
+
+        assertThat(many.choose("POST")).isEqualTo(1);
+        assertThat(many.hosts.tested).hasSize(16).doesNotHaveDuplicates();
+    }
+
+    @Test
+    void testsTheInstanceOfEveryWebSocket() {
+        balancer.connectivity.answered(instance(1));
+        balancer.hosts.accepting.add(2);
+        balancer.headers.setUpgrade("WebSocket");
+
+        assertThat(balancer.choose("GET")).isEqualTo(2);
+    }
+
+    @Test
+    void avoidsKilledInstancesEvenIfTheyAreTheMajority() {
+        balancer.hosts.killed.addAll(List.of("node-1", "node-2"));
+
+        assertThat(balancer.choose("GET")).isEqualTo(3);
+    }
+
+    @Test
+    void keepsTheChoiceIfNoInstanceIsBetter() {
+        balancer.hosts.killed.addAll(List.of("node-1", "node-2", "node-3"));
+
+        for (int call = 0; call < 20; call++) {
+            assertThat(balancer.choose("GET")).isEqualTo(1);
+        }
+    }
+
+    @Test
+    void keepsASuspectedInstanceThatTheApplicationsChainHasChosen() {
+        balancer.suspected.add(1);
+
+        assertThat(balancer.choose("GET")).isEqualTo(1);
+    }
+}
