@@ -3,8 +3,12 @@ package io.gossip.spring.boot.bus;
 import io.gossip.GossipNode;
 import io.gossip.serf.Serf;
 import io.gossip.spring.boot.GossipAutoConfiguration;
+import io.gossip.spring.boot.test.VirtualMembers;
+import org.springframework.beans.factory.BeanFactoryUtils;
+import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.annotation.Qualifier;
+import org.springframework.boot.LazyInitializationExcludeFilter;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
@@ -14,6 +18,7 @@ import org.springframework.cloud.bus.BusConsumer;
 import org.springframework.cloud.bus.BusProperties;
 import org.springframework.cloud.bus.BusStreamAutoConfiguration;
 import org.springframework.cloud.bus.ConditionalOnBusEnabled;
+import org.springframework.cloud.bus.endpoint.AbstractBusEndpoint;
 import org.springframework.context.annotation.Bean;
 import org.springframework.messaging.converter.MessageConverter;
 import tools.jackson.databind.json.JsonMapper;
@@ -28,12 +33,32 @@ public final class GossipBusAutoConfiguration {
     @Bean
     @ConditionalOnMissingBean(BusBridge.class)
     GossipBusBridge gossipBusBridge(
+            GossipNode node,
             Serf serf,
             BusProperties properties,
-            ObjectProvider<JsonMapper> json,
-            @Qualifier("busJsonConverter") MessageConverter reader,
-            BusConsumer consumer) {
+            ObjectProvider<JsonMapper> mapper,
+            @Qualifier("busJsonConverter") MessageConverter converter,
+            BusConsumer consumer,
+            ListableBeanFactory beans) {
+        // The node of a test has no sockets unless the test asks for them, so only its virtual members can reach it.
+        boolean test =
+                BeanFactoryUtils.beanNamesForTypeIncludingAncestors(beans, VirtualMembers.class, false, false).length
+                        > 0;
         return new GossipBusBridge(
-                serf, properties.getDestination(), json.getIfAvailable(JsonMapper::shared), reader, consumer);
+                serf,
+                properties.getDestination(),
+                new BusJson(mapper.getIfAvailable(JsonMapper::shared), converter),
+                consumer,
+                () -> serf.encrypted() || (test && !node.isConnected()));
+    }
+
+    /**
+     * The bridge must know when the application started. The endpoints must get the same bus id as the rest of the bus, or their events
+     * are not sent; a refresh can change that id.
+     */
+    @Bean
+    @ConditionalOnBean(GossipBusBridge.class)
+    static LazyInitializationExcludeFilter gossipBusLazyInitializationExcludeFilter() {
+        return LazyInitializationExcludeFilter.forBeanTypes(GossipBusBridge.class, AbstractBusEndpoint.class);
     }
 }

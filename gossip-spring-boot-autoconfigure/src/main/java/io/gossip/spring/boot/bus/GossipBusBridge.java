@@ -3,46 +3,39 @@ package io.gossip.spring.boot.bus;
 import io.gossip.runtime.LogLimiter;
 import io.gossip.serf.Serf;
 import io.gossip.spring.boot.event.GossipUserEvent;
-import io.gossip.wire.Bytes;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
+import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.beans.factory.DisposableBean;
 import org.springframework.cloud.bus.BusBridge;
 import org.springframework.cloud.bus.BusConsumer;
+import org.springframework.cloud.bus.endpoint.AbstractBusEndpoint;
 import org.springframework.cloud.bus.event.AckRemoteApplicationEvent;
 import org.springframework.cloud.bus.event.RemoteApplicationEvent;
 import org.springframework.cloud.bus.event.ShutdownRemoteApplicationEvent;
 import org.springframework.context.event.EventListener;
-import org.springframework.core.NestedExceptionUtils;
-import org.springframework.messaging.converter.MessageConverter;
-import org.springframework.messaging.support.GenericMessage;
-import tools.jackson.core.JsonParser;
-import tools.jackson.core.JsonToken;
-import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Sends the events of Spring Cloud Bus as user events to all applications of the cluster.
  *
- * <p>These events can change the environment of every application, so they are neither sent nor accepted unless the node rejects unencrypted
- * messages. The bus's own converter reads them: it knows the event types that the application has registered. Acknowledgements are not sent,
- * because each receiver of an event would send one to all others.
+ * <p>These events can change the environment of every application, so they are neither sent nor accepted where a stranger could send them
+ * too. Acknowledgements are not sent, because each receiver of an event would send one to all others.
  */
-final class GossipBusBridge implements BusBridge {
+final class GossipBusBridge implements BusBridge, DisposableBean {
 
     private static final Logger log = LoggerFactory.getLogger(GossipBusBridge.class);
 
     private static final String UNPROTECTED = "Spring Cloud Bus needs a cluster that rejects unencrypted messages,"
             + " because its events change the environment of all applications. Set gossip.encryption.key or gossip.ssl.bundle on all nodes";
 
-    private static final String ACKNOWLEDGEMENT = AckRemoteApplicationEvent.class.getSimpleName();
+    private static final String UNREADABLE = "Ignored an event of Spring Cloud Bus that cannot be read."
+            + " Its sender may have a Jackson naming strategy of its own, or another version of the event's class";
 
-    private final Serf serf;
+    private final BusSender sender;
     private final String destination;
-    private final JsonMapper writer;
-    private final MessageConverter reader;
+    private final BusJson json;
     private final BusConsumer consumer;
+    private final BooleanSupplier isProtected;
     private final LogLimiter limiter = new LogLimiter(System::nanoTime);
     private final long startMillis = System.currentTimeMillis();
 
@@ -51,39 +44,32 @@ final class GossipBusBridge implements BusBridge {
      *
      * @param destination name of the user events
      * @param consumer handles events that are addressed to this application
+     * @param isProtected whether strangers cannot send events to the node
      */
-    GossipBusBridge(Serf serf, String destination, JsonMapper writer, MessageConverter reader, BusConsumer consumer) {
-        this.serf = serf;
+    GossipBusBridge(Serf serf, String destination, BusJson json, BusConsumer consumer, BooleanSupplier isProtected) {
+        this.sender = new BusSender(serf, destination);
         this.destination = destination;
-        this.writer = writer;
-        this.reader = reader;
+        this.json = json;
         this.consumer = consumer;
+        this.isProtected = isProtected;
     }
 
     /**
-     * Sends an event. Throws an exception if it cannot be sent, so that a call of the actuator fails instead of reporting a success. Waits
-     * for a limited time, because the members that should receive it may not answer at the moment.
+     * Sends an event. An operator who calls an endpoint learns whether all members have it. The application's own code does not wait for
+     * them: it may run on a thread that serves many requests.
      */
     @Override
     public void send(RemoteApplicationEvent event) {
         if (event instanceof AckRemoteApplicationEvent) {
             return;
         }
-        if (!serf.encrypted()) {
+        if (!isProtected.getAsBoolean()) {
             throw new IllegalStateException(UNPROTECTED);
         }
-        try {
-            serf.sendEvent(destination, Bytes.of(writer.writeValueAsBytes(event)))
-                    .get(5, TimeUnit.SECONDS);
-        } catch (ExecutionException refused) {
-            throw new IllegalStateException(
-                    "The event was not sent to all members: "
-                            + NestedExceptionUtils.getMostSpecificCause(refused).getMessage(),
-                    refused.getCause());
-        } catch (TimeoutException queued) {
-            log.debug("The event waits until members can receive it: {}", event.getId());
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
+        if (event.getSource() instanceof AbstractBusEndpoint) {
+            sender.sendAndWait(json.write(event));
+        } else {
+            sender.send(json.write(event));
         }
     }
 
@@ -92,37 +78,29 @@ final class GossipBusBridge implements BusBridge {
         if (!event.name().equals(destination)) {
             return;
         }
-        if (!serf.encrypted()) {
+        if (!isProtected.getAsBoolean()) {
             limiter.log(
                     "unprotected", "", more -> log.warn("Ignored an event: {} ({} more like this)", UNPROTECTED, more));
             return;
         }
-        byte[] json = event.payload().toArray();
-        if (!isAcknowledgement(json)
-                && reader.fromMessage(new GenericMessage<>(json), RemoteApplicationEvent.class)
-                        instanceof RemoteApplicationEvent received) {
-            if (received instanceof ShutdownRemoteApplicationEvent && predatesStart(json)) {
-                log.info("Ignored a request to shut down, because it was sent before this application started");
-            } else {
-                consumer.accept(received);
-            }
+        byte[] payload = event.payload().toArray();
+        if (BusJson.isAcknowledgement(payload)) {
+            return;
+        }
+        RemoteApplicationEvent received = json.read(payload).orElse(null);
+        if (received == null) {
+            limiter.log("unreadable", "", more -> log.warn("{} ({} more like this)", UNREADABLE, more));
+        } else if (received instanceof ShutdownRemoteApplicationEvent && BusJson.predates(payload, startMillis)) {
+            // An application with a snapshot file receives the events that were sent while it was down.
+            log.info("Ignored a request to shut down, because it was sent before this application started");
+        } else {
+            consumer.accept(received);
         }
     }
 
-    /** An application with a snapshot file receives the events that were sent while it was down. */
-    private boolean predatesStart(byte[] json) {
-        return JsonMapper.shared().readTree(json).path("timestamp").asLong(Long.MAX_VALUE) < startMillis;
-    }
-
-    /** Must be checked before an event is read: reading an acknowledgement loads whatever class its sender has named. */
-    private static boolean isAcknowledgement(byte[] json) {
-        try (JsonParser parser = JsonMapper.shared().createParser(json)) {
-            for (JsonToken token = parser.nextToken(); token != null; token = parser.nextToken()) {
-                if (token == JsonToken.VALUE_STRING && parser.getString().equalsIgnoreCase(ACKNOWLEDGEMENT)) {
-                    return true;
-                }
-            }
-            return false;
-        }
+    /** Spring calls this before it closes the node, on which this bean depends. */
+    @Override
+    public void destroy() {
+        sender.flush();
     }
 }
