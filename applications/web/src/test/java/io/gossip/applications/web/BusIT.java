@@ -57,6 +57,43 @@ class BusIT {
     }
 
     @Test
+    void allEndpointsWorkWithLazyInitialization() throws Exception {
+        greet("hello");
+        try (Cluster cluster = new Cluster()) {
+            ConfigurableApplicationContext first = startLazily(cluster, "first");
+            ConfigurableApplicationContext second = startLazily(cluster, "second");
+            Cluster.awaitInventories(first, 2);
+
+            // The second one is refreshed before its endpoints are first used.
+            greet("good morning");
+            assertThat(Cluster.post(first, "/actuator/busrefresh", "").statusCode())
+                    .isEqualTo(204);
+            awaitGreeting(second, "good morning");
+            change(second, "first", "greeting", "good night");
+            awaitGreeting(first, "good night");
+
+            // The request to shut down is the first event that the third one receives.
+            ConfigurableApplicationContext third = startLazily(cluster, "third");
+            Cluster.awaitInventories(second, 3);
+            assertThat(Cluster.post(second, "/actuator/busshutdown/third", "").statusCode())
+                    .isEqualTo(204);
+            await().atMost(Duration.ofSeconds(20)).until(() -> !third.isActive());
+        }
+    }
+
+    @Test
+    void aCallWithAnEventThatIsTooLargeFails() throws Exception {
+        try (Cluster cluster = new Cluster()) {
+            ConfigurableApplicationContext billing =
+                    cluster.start(BillingApplication.class, WebApplicationType.SERVLET, KEY);
+
+            String json = "{\"name\":\"greeting\",\"value\":\"" + "x".repeat(1400) + "\"}";
+            assertThat(Cluster.post(billing, "/actuator/busenv", json).statusCode())
+                    .isEqualTo(500);
+        }
+    }
+
+    @Test
     void withoutEncryptionTheCallFailsAndTheLogSaysWhy(CapturedOutput output) throws Exception {
         try (Cluster cluster = new Cluster()) {
             ConfigurableApplicationContext billing =
@@ -66,6 +103,18 @@ class BusIT {
                     .isEqualTo(500);
             assertThat(output).contains("Set gossip.encryption.key or gossip.ssl.bundle on all nodes");
         }
+    }
+
+    private ConfigurableApplicationContext startLazily(Cluster cluster, String name) {
+        return cluster.start(
+                Cluster.Inventory.class,
+                WebApplicationType.SERVLET,
+                KEY,
+                "spring.application.name=" + name,
+                "gossip.registration.service-name=inventory",
+                "gossip.registration.drain-delay=0s",
+                "spring.main.lazy-initialization=true",
+                "spring.config.import=file:" + directory.resolve("shared.properties"));
     }
 
     private static void change(ConfigurableApplicationContext called, String destination, String name, String value)
