@@ -58,7 +58,7 @@ public final class GossipBuilder {
     private boolean compression = true;
     private List<String> compressors = List.of("deflate");
     private final List<Compressor> ownCompressors = new ArrayList<>();
-    private UnaryOperator<MemberlistConfigBuilder> memberlist = UnaryOperator.identity();
+    private final List<UnaryOperator<MemberlistConfigBuilder>> memberlist = new ArrayList<>();
     private final List<UnaryOperator<SerfConfig.Builder>> serf = new ArrayList<>();
     private MemberlistMetrics metrics = MemberlistMetrics.NONE;
     private @Nullable Executor eventExecutor;
@@ -434,13 +434,13 @@ public final class GossipBuilder {
 
     /**
      * Adjusts the settings of the membership layer after all other settings have been applied. The function is called once, by
-     * {@link #start}.
+     * {@link #start}. Several adjustments run in the order in which they were added.
      *
-     * @param adjustment gets the settings of the profile; the name, the advertised address and the delegate versions are set afterwards
+     * @param adjustment gets the settings made so far; the name, the advertised address and the delegate versions are set afterwards
      * @return this builder
      */
     public GossipBuilder memberlist(UnaryOperator<MemberlistConfigBuilder> adjustment) {
-        this.memberlist = adjustment;
+        memberlist.add(adjustment);
         return this;
     }
 
@@ -654,11 +654,12 @@ public final class GossipBuilder {
                 .check()
                 .withCompressors(FramingSettings.compressors(ownCompressors, compressors))
                 .withCodec(codec);
-        MemberlistConfig membership = memberlist
-                .apply(profile.settings(name == null ? "unnamed" : name)
-                        .framing(framing)
-                        .seeds(seeds))
-                .build();
+        MemberlistConfigBuilder adjusted =
+                profile.settings(name == null ? "unnamed" : name).framing(framing).seeds(seeds);
+        for (UnaryOperator<MemberlistConfigBuilder> adjustment : memberlist) {
+            adjusted = adjustment.apply(adjusted);
+        }
+        MemberlistConfig membership = adjusted.build();
         if (file != null && membership.framing().keyring() != framing.keyring()) {
             throw new ConfigurationException(
                     "keyringFile", "'" + file.path() + "'", "absent if memberlist() sets a keyring of its own");

@@ -3,6 +3,7 @@ package io.gossip;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.gossip.memberlist.MemberlistConfig;
 import io.gossip.runtime.ConfigurationException;
 import io.gossip.serf.TagsTooLargeException;
 import io.gossip.wire.Address;
@@ -90,6 +91,23 @@ class GossipBuilderTest {
                 });
         assertThatThrownBy(builder::start).isInstanceOf(ConfigurationException.class);
         assertThat(made).containsExactly("first", "second");
+    }
+
+    @Test
+    void keepsEveryMemberlistAdjustmentAndAppliesThemInOrder() {
+        List<MemberlistConfig> made = new ArrayList<>();
+        Gossip.builder()
+                .connected(false)
+                .memberlist(settings -> settings.gossipNodes(7).maxInboundStreams(100))
+                .memberlist(settings -> settings.maxInboundStreams(200))
+                .serf(settings -> {
+                    made.add(settings.build().memberlist());
+                    return settings;
+                })
+                .start()
+                .shutdown();
+        assertThat(made.get(0).gossip().nodes()).isEqualTo(7);
+        assertThat(made.get(0).input().maxInboundStreams()).isEqualTo(200);
     }
 
     @Test
