@@ -2,6 +2,7 @@ package io.gossip.spring.boot;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
+import static org.mockito.Mockito.mock;
 
 import io.gossip.Gossip;
 import io.gossip.GossipNode;
@@ -12,11 +13,17 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.autoconfigure.ssl.SslAutoConfiguration;
+import org.springframework.boot.autoconfigure.ssl.SslBundleRegistrar;
 import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.boot.ssl.SslBundle;
+import org.springframework.boot.ssl.pem.PemSslStoreBundle;
+import org.springframework.boot.ssl.pem.PemSslStoreDetails;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 
 /** Nodes with the certificate of an SSL bundle, on real sockets. */
@@ -62,6 +69,27 @@ class NodeCertificateTest {
                         }
                     });
         }
+    }
+
+    @Test
+    void noThreadOfTheNodeCallsTheBundle() throws Exception {
+        write(AUTHORITY);
+        SslBundle real = SslBundle.of(new PemSslStoreBundle(
+                PemSslStoreDetails.forCertificate("file:" + directory.resolve("node.pem"))
+                        .withPrivateKey("file:" + directory.resolve("key.pem")),
+                PemSslStoreDetails.forCertificate("file:" + directory.resolve("authority.pem"))));
+        Set<Thread> callers = ConcurrentHashMap.newKeySet();
+        SslBundle watched = mock(SslBundle.class, call -> {
+            callers.add(Thread.currentThread());
+            return call.getMethod().invoke(real, call.getArguments());
+        });
+        try (GossipNode other = node(AUTHORITY)) {
+            runner.withBean(SslBundleRegistrar.class, () -> bundles -> bundles.registerBundle("cluster", watched))
+                    .withPropertyValues("gossip.seeds=" + other.advertisedAddress())
+                    .run(context -> await().until(() ->
+                            context.getBean(GossipNode.class).serf().members().size() == 2));
+        }
+        assertThat(callers).containsExactly(Thread.currentThread());
     }
 
     @Test

@@ -2,7 +2,6 @@ package io.gossip.spring.boot.actuate;
 
 import io.gossip.memberlist.MemberlistMetrics;
 import io.gossip.micrometer.MemberGauges;
-import io.gossip.micrometer.MicrometerMetrics;
 import io.gossip.serf.Serf;
 import io.gossip.spring.boot.GossipAutoConfiguration;
 import io.gossip.spring.boot.GossipProperties;
@@ -14,6 +13,7 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.micrometer.metrics.autoconfigure.CompositeMeterRegistryAutoConfiguration;
 import org.springframework.boot.micrometer.metrics.autoconfigure.MetricsAutoConfiguration;
+import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Lazy;
 
@@ -28,12 +28,17 @@ import org.springframework.context.annotation.Lazy;
 @ConditionalOnBean({Serf.class, MeterRegistry.class})
 public final class GossipMetricsAutoConfiguration {
 
+    @Bean
+    NodeMeters gossipNodeMeters(ApplicationContext context) {
+        return new NodeMeters(context);
+    }
+
     // Lazy: a GossipNode bean of the application may not use this bean, and its meters would stay at 0.
     @Bean
     @Lazy
     @ConditionalOnMissingBean
-    MemberlistMetrics gossipMetrics(MeterRegistry registry) {
-        return new MicrometerMetrics(registry, Tags.empty());
+    MemberlistMetrics gossipMetrics(NodeMeters meters, MeterRegistry registry) {
+        return meters.register(registry);
     }
 
     @Bean

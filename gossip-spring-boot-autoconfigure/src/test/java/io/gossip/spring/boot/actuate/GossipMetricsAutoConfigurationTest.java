@@ -7,23 +7,30 @@ import io.gossip.Gossip;
 import io.gossip.GossipNode;
 import io.gossip.memberlist.MemberlistMetrics;
 import io.gossip.micrometer.MemberGauges;
-import io.gossip.micrometer.MicrometerMetrics;
 import io.gossip.serf.Serf;
 import io.gossip.spring.boot.GossipAutoConfiguration;
 import io.gossip.spring.boot.GossipBuilderCustomizer;
 import io.gossip.spring.boot.event.GossipMemberEvent;
+import io.micrometer.core.instrument.Counter;
+import io.micrometer.core.instrument.Meter;
 import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.cumulative.CumulativeCounter;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.util.Map;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
+import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.micrometer.metrics.autoconfigure.CompositeMeterRegistryAutoConfiguration;
 import org.springframework.boot.micrometer.metrics.autoconfigure.MetricsAutoConfiguration;
 import org.springframework.boot.micrometer.metrics.autoconfigure.export.simple.SimpleMetricsExportAutoConfiguration;
 import org.springframework.boot.test.context.FilteredClassLoader;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.context.ApplicationContext;
 import org.springframework.context.event.EventListener;
+import org.springframework.context.support.GenericApplicationContext;
 
 class GossipMetricsAutoConfigurationTest {
 
@@ -89,9 +96,95 @@ class GossipMetricsAutoConfigurationTest {
             MeterRegistry registry = context.getBean(MeterRegistry.class);
             context.getBean(GossipNode.class).close();
             context.getBean(MemberGauges.class).close();
-            assertThat(registry.getMeters())
-                    .noneMatch(meter -> meter.getId().getName().startsWith("gossip"));
+            await().untilAsserted(() -> assertThat(registry.getMeters())
+                    .noneMatch(meter -> meter.getId().getName().startsWith("gossip")));
         });
+    }
+
+    @Test
+    void removesTheMetersIfTheStartFails() {
+        MeterRegistry registry = new SimpleMeterRegistry();
+        withoutRegistry
+                .withBean(MeterRegistry.class, () -> registry, bean -> bean.setDestroyMethodName(""))
+                .withBean(SmartInitializingSingleton.class, () -> () -> {
+                    assertThat(registry.getMeters()).isNotEmpty();
+                    throw new IllegalStateException("thrown on purpose");
+                })
+                .run(context -> assertThat(context).getFailure().hasMessage("thrown on purpose"));
+        assertThat(registry.getMeters()).isEmpty();
+    }
+
+    @Test
+    void recordsNothingBeforeTheContextHasStartedButLosesNothing() {
+        WatchedRegistry registry = new WatchedRegistry();
+        registry.released.countDown();
+        withoutRegistry
+                .withBean(MeterRegistry.class, () -> registry)
+                .withUserConfiguration(EarlyChildContext.class)
+                .run(context -> {
+                    assertThat(context.getBean(EarlyChildContext.class).countedEarly)
+                            .isFalse();
+                    await().untilAsserted(() -> assertThat(registry.get("gossip.messages.accepted")
+                                    .tag("type", "alive")
+                                    .counter()
+                                    .count())
+                            .isPositive());
+                });
+    }
+
+    /** Like a bean that calls a service: the load balancer has a child context for each. */
+    static class EarlyChildContext {
+
+        final boolean countedEarly;
+
+        EarlyChildContext(Serf running, MeterRegistry registry, ApplicationContext parent) {
+            try (GenericApplicationContext child = new GenericApplicationContext(parent)) {
+                child.refresh();
+            }
+            countedEarly = ((WatchedRegistry) registry).counting.getCount() == 0;
+        }
+    }
+
+    @Test
+    void startsAndJoinsWhileAMeterBlocks() {
+        WatchedRegistry registry = new WatchedRegistry();
+        try (GossipNode other = ownNode(MemberlistMetrics.NONE)) {
+            withoutRegistry
+                    .withBean(MeterRegistry.class, () -> registry)
+                    .withPropertyValues("gossip.seeds=" + other.advertisedAddress(), "gossip.leave-timeout=0s")
+                    .run(context -> {
+                        await().until(() -> registry.counting.getCount() == 0);
+                        context.getBean(Serf.class).setTags(Map.of("still", "working"));
+                        await().until(() -> other.serf().members().stream()
+                                .anyMatch(member -> member.tags().containsKey("still")));
+                        assertThat(registry.gaveUp).isFalse();
+                        registry.released.countDown();
+                    });
+        }
+    }
+
+    /** Its counters block until they are released, or for twenty seconds. */
+    private static final class WatchedRegistry extends SimpleMeterRegistry {
+
+        final CountDownLatch counting = new CountDownLatch(1);
+        final CountDownLatch released = new CountDownLatch(1);
+        volatile boolean gaveUp;
+
+        @Override
+        protected Counter newCounter(Meter.Id id) {
+            return new CumulativeCounter(id) {
+                @Override
+                public void increment(double amount) {
+                    counting.countDown();
+                    try {
+                        gaveUp = gaveUp || !released.await(20, TimeUnit.SECONDS);
+                    } catch (InterruptedException e) {
+                        Thread.currentThread().interrupt();
+                    }
+                    super.increment(amount);
+                }
+            };
+        }
     }
 
     @Test
@@ -132,7 +225,7 @@ class GossipMetricsAutoConfigurationTest {
             }
         };
         runner.withBean(MemberlistMetrics.class, () -> own).run(context -> {
-            assertThat(context).doesNotHaveBean(MicrometerMetrics.class);
+            assertThat(context).doesNotHaveBean("gossipMetrics");
             assertThat(announcements).hasPositiveValue();
             assertThat(context.getBean(MeterRegistry.class).find("gossip.nodes").meter())
                     .isNull();
@@ -165,8 +258,7 @@ class GossipMetricsAutoConfigurationTest {
                             .isNull();
                     try (GossipNode asking = ownNode(context.getBean(MemberlistMetrics.class))) {
                         assertThat(asking.serf().members()).hasSize(1);
-                        assertThat(gauge(registry, "gossip.nodes", "state", "alive"))
-                                .isEqualTo(1);
+                        await().until(() -> gauge(registry, "gossip.nodes", "state", "alive") == 1);
                     }
                 });
     }
