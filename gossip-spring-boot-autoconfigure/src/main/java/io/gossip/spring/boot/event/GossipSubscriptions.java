@@ -1,6 +1,8 @@
 package io.gossip.spring.boot.event;
 
+import io.gossip.runtime.DaemonThreadFactory;
 import io.gossip.runtime.Subscription;
+import io.gossip.runtime.UserCode;
 import io.gossip.serf.NameConflict;
 import io.gossip.serf.Query;
 import io.gossip.serf.QueryResult;
@@ -13,6 +15,8 @@ import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.ThreadPoolExecutor.DiscardPolicy;
 import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -33,6 +37,9 @@ public final class GossipSubscriptions implements SmartLifecycle {
     /** How many queries may wait for slow handlers. */
     private static final int MOST_QUERIES = 1024;
 
+    /** How many observations of sent queries may wait for slow observation handlers; further ones are not recorded. */
+    private static final int MOST_OBSERVATIONS = 4096;
+
     private final Serf serf;
     private final GossipEventPublisher publisher;
     private final List<GossipQueryHandler> handlers;
@@ -40,6 +47,12 @@ public final class GossipSubscriptions implements SmartLifecycle {
     private final ObservationRegistry observations;
     private final Semaphore room = new Semaphore(MOST_QUERIES);
     private final List<Subscription> open = new ArrayList<>();
+
+    /** Queries end on the thread that completes all futures of the node, so observation handlers must not run there. */
+    private final ThreadPoolExecutor endings =
+            DaemonThreadFactory.executor("gossip-observations", 1, MOST_OBSERVATIONS);
+
+    private final UserCode observers = new UserCode(System::nanoTime);
 
     /**
      * Subscribes to nothing before it is started.
@@ -61,6 +74,7 @@ public final class GossipSubscriptions implements SmartLifecycle {
         this.handlers = handlers.toList();
         this.executors = executors;
         this.observations = observations;
+        endings.setRejectedExecutionHandler(new DiscardPolicy());
     }
 
     @Override
@@ -104,12 +118,12 @@ public final class GossipSubscriptions implements SmartLifecycle {
 
     private BiConsumer<@Nullable QueryResult, @Nullable Throwable> observe(Query query) {
         Observation observation = observation("gossip.query.sent", query.name()).start();
-        return (result, failure) -> {
+        return (result, failure) -> endings.execute(() -> observers.run("An observation handler", () -> {
             if (failure != null) {
                 observation.error(failure);
             }
             observation.stop();
-        };
+        }));
     }
 
     private Observation observation(String name, String query) {

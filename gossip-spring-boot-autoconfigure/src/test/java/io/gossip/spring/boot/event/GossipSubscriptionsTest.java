@@ -13,6 +13,7 @@ import io.gossip.serf.Serf;
 import io.gossip.spring.boot.GossipAutoConfiguration;
 import io.gossip.wire.Bytes;
 import io.micrometer.observation.Observation;
+import io.micrometer.observation.ObservationHandler;
 import io.micrometer.observation.ObservationRegistry;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -154,6 +155,35 @@ class GossipSubscriptionsTest {
                             .isEqualTo("load"))
                     .extracting(Observation.Context::getName)
                     .containsExactly("gossip.query.sent", "gossip.query");
+        });
+    }
+
+    @Test
+    void anObservationHandlerThatBlocksDelaysNoFutureOfTheNode() {
+        CompletableFuture<Void> blocked = new CompletableFuture<>();
+        CompletableFuture<Void> released = new CompletableFuture<>();
+        ObservationRegistry registry = ObservationRegistry.create();
+        registry.observationConfig().observationHandler(new ObservationHandler<>() {
+            @Override
+            public boolean supportsContext(Observation.Context context) {
+                return "gossip.query.sent".equals(context.getName());
+            }
+
+            @Override
+            public void onStop(Observation.Context context) {
+                blocked.complete(null);
+                released.join();
+            }
+        });
+        runner.withBean(ObservationRegistry.class, () -> registry).run(context -> {
+            Serf serf = context.getBean(Serf.class);
+            try {
+                assertThat(serf.query(Query.of("load", bytes("cpu")))).succeedsWithin(Duration.ofSeconds(10));
+                assertThat(blocked).succeedsWithin(Duration.ofSeconds(10));
+                assertThat(serf.sendEvent("test", bytes("v0"))).succeedsWithin(Duration.ofSeconds(10));
+            } finally {
+                released.complete(null);
+            }
         });
     }
 
