@@ -20,6 +20,7 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.ImportRuntimeHints;
 import org.springframework.core.env.Environment;
 
@@ -53,6 +54,7 @@ public final class GossipEndpointAutoConfiguration {
     /** Needs no exposed endpoint {@code gossip}. Its path can be changed by a property. */
     @Bean
     @ConditionalOnAvailableEndpoint
+    @Conditional(OnClusterVisibleCondition.class)
     GossipPageEndpoint gossipPageEndpoint(GossipNode node, GossipProperties properties, Environment environment) {
         String path = environment.getProperty("management.endpoints.web.path-mapping.gossippage", "gossippage");
         return new GossipPageEndpoint(

@@ -24,6 +24,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.aot.hint.RuntimeHints;
 import org.springframework.aot.hint.predicate.RuntimeHintsPredicates;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
@@ -208,6 +210,32 @@ class GossipActuatorAutoConfigurationTest {
                 .run(context -> assertThat(context)
                         .hasSingleBean(GossipPageEndpoint.class)
                         .doesNotHaveBean(GossipEndpoint.class));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            true  | *          | endpoint.gossip.access=read-only
+            false | *          | endpoint.gossip.access=none
+            false | gossippage | endpoint.gossip.access=none
+            false | *          | endpoint.gossip.enabled=false
+            false | *          | endpoints.access.default=none
+            false | *          | endpoints.enabled-by-default=false
+            false | *          | endpoints.access.default=none endpoint.gossip.access=read-only
+            false | *          | endpoints.access.max-permitted=none endpoint.gossippage.access=read-only
+            false | *          | endpoint.gossip.access=none endpoint.gossippage.access=none
+            true  | *          | endpoint.gossip.access=none endpoint.gossippage.access=read-only
+            true  | gossippage | endpoints.access.default=none endpoint.gossippage.access=read-only
+            true  | gossippage | endpoints.enabled-by-default=false endpoint.gossippage.enabled=true
+            false | *          | endpoints.web.exposure.exclude=env,gossip
+            true  | *          | endpoints.web.exposure.exclude=env
+            true  | gossippage | endpoints.web.exposure.exclude=gossip
+            """)
+    void whatSwitchesTheEndpointOffAlsoSwitchesThePageOffUnlessItIsAskedForByName(
+            boolean served, String exposed, String settings) {
+        runner.withPropertyValues(("management." + settings.replace(" ", " management.")).split(" "))
+                .withPropertyValues("management.endpoints.web.exposure.include=" + exposed)
+                .run(context ->
+                        assertThat(context.containsBean("gossipPageEndpoint")).isEqualTo(served));
     }
 
     @Test
