@@ -48,9 +48,15 @@ public final class GossipGrpcAutoConfiguration {
                         }
                     });
         }
+    }
+
+    /** A class of its own, because Spring loads the types in all methods of a configuration, whatever their conditions. */
+    @Configuration(proxyBeanMethods = false)
+    @ConditionalOnClass(GrpcChannelBuilderCustomizer.class)
+    @ConditionalOnDiscoveryEnabled
+    static class SpringGrpcClient {
 
         @Bean
-        @ConditionalOnClass(GrpcChannelBuilderCustomizer.class)
         <T extends ManagedChannelBuilder<T>> GrpcChannelBuilderCustomizer<T> gossipChannelBuilderCustomizer(
                 GossipNameResolverProvider provider) {
             return (target, channel) -> channel.setNameResolverArg(GossipNameResolverProvider.OWNER, provider);
