@@ -9,6 +9,10 @@ import io.gossip.GossipNode;
 import io.grpc.Attributes;
 import io.grpc.Channel;
 import io.grpc.ClientTransportFilter;
+import io.grpc.Grpc;
+import io.grpc.InsecureChannelCredentials;
+import io.grpc.InsecureServerCredentials;
+import io.grpc.ManagedChannel;
 import io.grpc.ManagedChannelBuilder;
 import io.grpc.StatusRuntimeException;
 import java.time.Duration;
@@ -22,6 +26,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.cloud.client.ServiceInstance;
@@ -34,6 +40,7 @@ import org.springframework.grpc.client.GrpcChannelFactory;
 import org.springframework.grpc.server.lifecycle.GrpcServerLifecycleEvent;
 import org.springframework.grpc.server.lifecycle.GrpcServerShutdownEvent;
 import org.springframework.grpc.server.lifecycle.GrpcServerStartedEvent;
+import org.springframework.mock.env.MockEnvironment;
 
 /** A gRPC client that finds its servers by name, with real servers and channels, and a cluster on loopback. */
 class GrpcIT {
@@ -136,6 +143,41 @@ class GrpcIT {
             await().until(() -> agent.catalog().services().contains("billing"));
             Channel ledger = shop.getBean(GrpcChannelFactory.class).createChannel("gossip:///LEDGER");
             await().ignoreExceptions().until(() -> Billing.instance(ledger).equals("tagged"));
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"round_robin", "pick_first"})
+    void callsTheLastInstanceOnlyWhileItIsOffered(String policy) throws Exception {
+        io.grpc.Server server = Grpc.newServerBuilderForPort(0, InsecureServerCredentials.create())
+                .addService(new Billing(new MockEnvironment().withProperty("instance", "last")))
+                .build()
+                .start();
+        String port = String.valueOf(server.getPort());
+        Map<String, String> offer = Map.of("service", "ledger", "port", port, "gRPC_port", port);
+        ManagedChannel ledger = Grpc.newChannelBuilder("gossip:///ledger", InsecureChannelCredentials.create())
+                .defaultLoadBalancingPolicy(policy)
+                .build();
+        try (GossipNode agent =
+                Gossip.builder().bind("127.0.0.1", 0).seeds(seed()).tags(offer).start()) {
+            await().ignoreExceptions().until(() -> Billing.instance(ledger).equals("last"));
+
+            // The server keeps running, like one that is out of service, or another one that has got the address.
+            agent.serf().setTags(Map.of()).join();
+            await().untilAsserted(() -> assertThatExceptionOfType(StatusRuntimeException.class)
+                    .isThrownBy(() -> Billing.instance(ledger))
+                    .withMessageContaining("No instance of the service 'ledger' is known"));
+            for (int call = 0; call < 20; call++) {
+                assertThatExceptionOfType(StatusRuntimeException.class)
+                        .isThrownBy(() -> Billing.instance(ledger))
+                        .withMessageStartingWith("UNAVAILABLE");
+            }
+
+            agent.serf().setTags(offer).join();
+            await().ignoreExceptions().until(() -> Billing.instance(ledger).equals("last"));
+        } finally {
+            ledger.shutdownNow();
+            server.shutdownNow();
         }
     }
 

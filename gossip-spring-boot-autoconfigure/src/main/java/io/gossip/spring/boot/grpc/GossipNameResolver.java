@@ -20,6 +20,7 @@ import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.springframework.cloud.client.ServiceInstance;
 import org.springframework.cloud.client.discovery.DiscoveryClient;
@@ -45,6 +46,35 @@ final class GossipNameResolver extends NameResolver {
      */
     static final int MOST_PROBES = 10;
 
+    /**
+     * Replaces addresses that must no longer be called. Neither an error nor an empty list does that: with
+     * {@code round_robin}, gRPC keeps its connections after both. Transports reject this address without using the
+     * network.
+     */
+    private static final EquivalentAddressGroup NOWHERE =
+            new EquivalentAddressGroup(InetSocketAddress.createUnresolved("no-instance.invalid", 0));
+
+    /**
+     * The result of a lookup.
+     *
+     * @param addresses the addresses to call, or why there are none
+     * @param instances the instances to call, whether or not their hosts can be resolved
+     * @param certain false if the instances could not be looked up
+     */
+    private record Answer(
+            StatusOr<List<EquivalentAddressGroup>> addresses, List<ServiceInstance> instances, boolean certain) {
+
+        boolean withdrawsAnyOf(List<ServiceInstance> others) {
+            return certain && !endpoints(instances).containsAll(endpoints(others));
+        }
+
+        private static Set<String> endpoints(List<ServiceInstance> instances) {
+            return instances.stream()
+                    .map(instance -> instance.getHost() + ":" + port(instance.getMetadata()))
+                    .collect(Collectors.toSet());
+        }
+    }
+
     private final String authority;
     private final String service;
     private final DiscoveryClient client;
@@ -59,8 +89,8 @@ final class GossipNameResolver extends NameResolver {
     private long answered;
     private @Nullable String reported;
 
-    /** The members behind the addresses that gRPC has. */
-    private volatile List<String> members = List.of();
+    /** The instances behind the addresses that gRPC has. */
+    private List<ServiceInstance> given = List.of();
 
     /**
      * Creates a resolver without resolving anything.
@@ -113,7 +143,10 @@ final class GossipNameResolver extends NameResolver {
     @Override
     public void refresh() {
         reported = null;
-        List<String> suspects = new ArrayList<>(members);
+        List<String> suspects = given.stream()
+                .filter(GossipServiceInstance.class::isInstance)
+                .map(instance -> ((GossipServiceInstance) instance).member())
+                .collect(Collectors.toCollection(ArrayList::new));
         Collections.shuffle(suspects);
         suspects.stream().limit(MOST_PROBES).forEach(probe);
         ask();
@@ -122,23 +155,33 @@ final class GossipNameResolver extends NameResolver {
     private void ask() {
         long question = ++asked;
         blocking.execute(() -> {
-            StatusOr<List<EquivalentAddressGroup>> addresses = addresses();
-            channel.execute(() -> answer(question, addresses));
+            Answer answer = lookUp();
+            channel.execute(() -> answer(question, answer));
         });
     }
 
-    private void answer(long question, StatusOr<List<EquivalentAddressGroup>> addresses) {
+    private void answer(long question, Answer answer) {
         // A slow lookup must not replace the result of a later one.
-        if (listener != null && question > answered) {
-            answered = question;
-            String missing = missing(addresses);
-            if (missing == null || !missing.equals(reported)) {
-                listener.onResult2(ResolutionResult.newBuilder()
-                        .setAddressesOrError(addresses)
-                        .build());
-            }
-            reported = missing;
+        if (listener == null || question <= answered) {
+            return;
         }
+        answered = question;
+        if (answer.addresses.hasValue()) {
+            given = answer.instances;
+        } else if (answer.withdrawsAnyOf(given)) {
+            given = List.of();
+            report(listener, StatusOr.fromValue(List.of(NOWHERE)));
+        }
+        String missing = missing(answer.addresses);
+        if (missing == null || !missing.equals(reported)) {
+            report(listener, answer.addresses);
+        }
+        reported = missing;
+    }
+
+    private static void report(Listener2 listener, StatusOr<List<EquivalentAddressGroup>> addresses) {
+        listener.onResult2(
+                ResolutionResult.newBuilder().setAddressesOrError(addresses).build());
     }
 
     /**
@@ -157,29 +200,35 @@ final class GossipNameResolver extends NameResolver {
         whenShutDown.accept(this);
     }
 
-    private StatusOr<List<EquivalentAddressGroup>> addresses() {
+    private Answer lookUp() {
         List<ServiceInstance> instances;
         try {
             instances = client.getInstances(service);
         } catch (RuntimeException failure) {
-            return unavailable("The instances of the service '" + service + "' could not be looked up", failure);
+            return new Answer(
+                    unavailable("The instances of the service '" + service + "' could not be looked up", failure),
+                    List.of(),
+                    false);
         }
         if (instances.isEmpty()) {
-            return unavailable(
-                    "No instance of the service '" + service
-                            + "' is known. Check the name, and whether its instances are members of the same cluster",
-                    null);
+            return new Answer(
+                    unavailable(
+                            "No instance of the service '" + service
+                                    + "' is known. Check the name, and whether its instances are members of the same cluster",
+                            null),
+                    List.of(),
+                    true);
         }
-        Set<EquivalentAddressGroup> addresses = new LinkedHashSet<>();
-        UnknownHostException unknownHost = null;
         List<ServiceInstance> callable = instances.stream()
                 .filter(instance -> port(instance.getMetadata()) > 0)
                 .toList();
         List<ServiceInstance> preferred = PreferredInstances.of(callable, avoided);
-        members = preferred.stream()
-                .filter(GossipServiceInstance.class::isInstance)
-                .map(instance -> ((GossipServiceInstance) instance).member())
-                .toList();
+        return new Answer(addresses(preferred), preferred, true);
+    }
+
+    private StatusOr<List<EquivalentAddressGroup>> addresses(List<ServiceInstance> preferred) {
+        Set<EquivalentAddressGroup> addresses = new LinkedHashSet<>();
+        UnknownHostException unknownHost = null;
         for (ServiceInstance instance : preferred) {
             try {
                 addresses.add(

@@ -135,6 +135,43 @@ class GossipNameResolverTest {
     }
 
     @Test
+    void takesBackTheAddressOfTheLastInstanceWhenItIsWithdrawn() {
+        for (List<ServiceInstance> remaining : List.of(
+                List.<ServiceInstance>of(),
+                List.of(instance("10.0.0.1", Map.of())),
+                List.of(instance("[no address]", Map.of("gRPC_port", "9090"))))) {
+            instances = List.of(member(1));
+            NameResolver resolver = start("gossip:///billing");
+            answers.clear();
+
+            instances = remaining;
+            heartbeat();
+            assertThat(answers).hasSize(2);
+            assertThat(answers.get(0).getValue())
+                    .flatExtracting(EquivalentAddressGroup::getAddresses)
+                    .singleElement()
+                    .matches(address -> ((InetSocketAddress) address).isUnresolved());
+            assertThat(problem()).contains("billing");
+
+            resolver.refresh();
+            runBlocking();
+            assertThat(answers).hasSize(3);
+            assertThat(probed).isEmpty();
+            resolver.shutdown();
+        }
+    }
+
+    @Test
+    void takesBackNoAddressWhileTheRegistryIsDown() {
+        instances = List.of(member(1));
+        start("gossip:///billing");
+
+        instances = null;
+        heartbeat();
+        assertThat(answers).extracting(StatusOr::hasValue).containsExactly(true, false);
+    }
+
+    @Test
     void repeatsAnErrorOnlyOnRefresh() {
         NameResolver resolver = start("gossip:///billing");
 
