@@ -654,8 +654,9 @@ public final class GossipBuilder {
                 .check()
                 .withCompressors(FramingSettings.compressors(ownCompressors, compressors))
                 .withCodec(codec);
-        MemberlistConfigBuilder adjusted =
-                profile.settings(name == null ? "unnamed" : name).framing(framing).seeds(seeds);
+        MemberlistConfigBuilder adjusted = profile.settings(name == null ? "unnamed" : name)
+                .framing(framing)
+                .seeds(seeds);
         for (UnaryOperator<MemberlistConfigBuilder> adjustment : memberlist) {
             adjusted = adjustment.apply(adjusted);
         }
