@@ -39,6 +39,7 @@ final class Application {
     private final EventLoop loop;
     private final long patienceNanos;
     private final int maxPayloadBytes;
+    private Consumer<Node> onChange = node -> {};
     private Bytes ackPayload = Bytes.EMPTY;
     private boolean askedForPayload;
     private boolean closed;
@@ -78,6 +79,11 @@ final class Application {
         return changes;
     }
 
+    /** Sets the part of this node that follows each change. */
+    void onChange(Consumer<Node> follower) {
+        onChange = follower;
+    }
+
     void joined(Node node) {
         changed(Kind.JOINED, node);
     }
@@ -107,6 +113,7 @@ final class Application {
         MemberChange change = new MemberChange(kind, node);
         change.tell(watcher);
         calls.tell(change, metrics::eventFolded);
+        onChange.accept(node);
     }
 
     /** Number of questions without an answer. */

@@ -34,6 +34,9 @@ final class MemberEntry {
     /** When it was last probed out of turn; initially, when it became known. */
     long probedOutOfTurnAt;
 
+    /** When the last probe began that it has answered; initially, when it became known. */
+    long answeredProbeBegunAt;
+
     /** The latest alive message in which another address claimed its name, until {@link Claims} has settled that. */
     @Nullable
     Alive claim;
@@ -60,6 +63,7 @@ final class MemberEntry {
         this.versions = versions;
         this.stateChangedAt = nowNanos;
         this.probedOutOfTurnAt = nowNanos;
+        this.answeredProbeBegunAt = nowNanos;
     }
 
     NodeState state() {

@@ -2,6 +2,7 @@ package io.gossip.memberlist;
 
 import static io.gossip.runtime.Settings.FOREVER;
 
+import io.gossip.internal.ProcessWatch;
 import io.gossip.runtime.ConfigurationException;
 import io.gossip.runtime.EventLoop;
 import io.gossip.runtime.Outbox;
@@ -343,6 +344,17 @@ public final class MemberlistNode {
     }
 
     /**
+     * Lets callers watch the process of this node, and returns the means to watch others. Must be called before the start.
+     * <b>Internal:</b> this method may change or disappear in any release.
+     *
+     * @return the same object for the whole life of this node
+     */
+    public ProcessWatch watchProcesses() {
+        parts.membership.offerHeldStreams();
+        return parts.watches;
+    }
+
+    /**
      * Pings a node for the application.
      *
      * @param name its name; a node with another name does not answer
@@ -359,6 +371,7 @@ public final class MemberlistNode {
      * @param done called when the address is free again
      */
     public void shutdown(Runnable done) {
+        parts.watches.stop();
         parts.failureDetector.stop();
         parts.gossiper.stop();
         parts.antiEntropy.stop();

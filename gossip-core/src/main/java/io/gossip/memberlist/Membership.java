@@ -65,7 +65,6 @@ final class Membership {
     private final Claims claims;
     private final Warnings warnings;
     private final LogLimiter limiter;
-    private final Versions ownVersions;
     private final Identities identities;
 
     /** Earlier addresses of this node. An alive message that contains one of them is not a conflict. */
@@ -74,6 +73,7 @@ final class Membership {
     /** The address for which the log already contains the warning that another node announces it as well. */
     private @Nullable Address toldOfTwin;
 
+    private Versions ownVersions;
     private long incarnation;
     private boolean leaving;
     private boolean withdrawn;
@@ -122,6 +122,11 @@ final class Membership {
     /** Sets a condition, checked each time, for refuting claims that this node is suspect or dead. */
     void contradictIf(BooleanSupplier decision) {
         mayContradict = decision;
+    }
+
+    /** Adds to this node's announcements that callers may ask it to hold a stream. */
+    void offerHeldStreams() {
+        ownVersions = HeldStreams.announcedIn(ownVersions);
     }
 
     /** Whether this node monitors the others without announcing itself. */

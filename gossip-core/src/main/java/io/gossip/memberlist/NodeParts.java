@@ -43,6 +43,7 @@ final class NodeParts implements Transport.Handler {
     final IndirectPings indirectPings;
     final Probe.Tools probeTools;
     final FailureDetector failureDetector;
+    final Watches watches;
     final AntiEntropy antiEntropy;
     final Joiner joiner;
     final Rejoiner rejoiner;
@@ -129,6 +130,8 @@ final class NodeParts implements Transport.Handler {
                 warnings,
                 metrics);
         this.failureDetector = new FailureDetector(probeTools);
+        this.watches = new Watches(probeTools, failureDetector, streams, badInput);
+        application.onChange(watches::changed);
         this.antiEntropy = new AntiEntropy(
                 config, loop, table, membership, application, streamClient, metrics, environment.random(), warnings);
         this.reachability = new Reachability(

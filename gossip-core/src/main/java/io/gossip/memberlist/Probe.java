@@ -172,6 +172,7 @@ final class Probe implements PendingAcks.Listener, Transport.SendListener {
 
     @Override
     public void acked(Ack ack) {
+        target.answeredProbeBegunAt = begunAt;
         if (timer != null && !othersAsked) { // the ack may arrive before the ping is reported as sent
             tools.application().pingCompleted(target.snapshot(), loop().nanoTime() - startedAt, ack.payload());
         }

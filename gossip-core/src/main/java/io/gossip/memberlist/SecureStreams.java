@@ -1,5 +1,6 @@
 package io.gossip.memberlist;
 
+import io.gossip.internal.ConnectListener;
 import io.gossip.runtime.EventLoop;
 import io.gossip.transport.Connection;
 import io.gossip.transport.ConnectionHandler;
@@ -134,7 +135,7 @@ final class SecureStreams {
     }
 
     /** Exchanges packet keys before the first message. */
-    private final class Greeting implements ConnectionHandler {
+    private final class Greeting implements ConnectionHandler, ConnectListener {
 
         private final ConnectionHandler next;
         private final boolean accepted;
@@ -144,6 +145,13 @@ final class SecureStreams {
         Greeting(ConnectionHandler next, boolean accepted) {
             this.next = next;
             this.accepted = accepted;
+        }
+
+        @Override
+        public void connected() {
+            if (next instanceof ConnectListener listener) {
+                listener.connected();
+            }
         }
 
         @Override

@@ -177,6 +177,14 @@ final class StreamClient {
         return message == null ? reason.getClass().getSimpleName() : message;
     }
 
+    /** Counts the bytes of a complete message. */
+    static void reportArrival(StreamReader reader, MemberlistMetrics metrics) {
+        metrics.streamReceived(reader.receivedBytes());
+        if (reader.encryptedBytes() > 0) {
+            metrics.encryptedFrameReceived(reader.encryptedBytes());
+        }
+    }
+
     static boolean isAboutCertificates(Throwable cause) {
         return cause instanceof SSLException || cause instanceof PeerWithoutTlsException;
     }
@@ -224,7 +232,7 @@ final class StreamClient {
             try {
                 Message response = reader.read(bytes);
                 if (response != null) {
-                    reportArrival(reader);
+                    reportArrival(reader, metrics);
                 }
                 if (response instanceof ErrorResponse error) {
                     mismatch("the other side reports: " + Printable.of(error.error()));
@@ -254,13 +262,6 @@ final class StreamClient {
             } else if (!decided) {
                 decide();
                 listener.ignored();
-            }
-        }
-
-        private void reportArrival(StreamReader reader) {
-            metrics.streamReceived(reader.receivedBytes());
-            if (reader.encryptedBytes() > 0) {
-                metrics.encryptedFrameReceived(reader.encryptedBytes());
             }
         }
 

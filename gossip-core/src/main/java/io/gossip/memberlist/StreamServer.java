@@ -27,7 +27,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The request must be complete within the stream timeout, and the response must be sent within the same time after
  * that, even if the peer keeps sending or receiving slowly (section 6.8). The number of simultaneous push/pulls is
- * limited; further ones are closed without an answer (section 6.4).
+ * limited; further ones are closed without an answer (section 6.4). The only streams that stay open are
+ * the {@link HeldStreams}.
  */
 final class StreamServer {
 
@@ -54,6 +55,7 @@ final class StreamServer {
     private final Application application;
     private final BadInput badInput;
     private final MemberlistMetrics metrics;
+    private final HeldStreams heldStreams;
     private int sessions;
     private int pushPulls;
     private long keptBytes;
@@ -82,6 +84,7 @@ final class StreamServer {
         this.application = application;
         this.badInput = badInput;
         this.metrics = metrics;
+        this.heldStreams = new HeldStreams(loop, badInput);
     }
 
     ConnectionHandler accept(Connection connection) {
@@ -95,7 +98,7 @@ final class StreamServer {
         return streams.accepted(connection, new Session(connection));
     }
 
-    /** Number of open streams, including those that have been answered. */
+    /** Number of open streams, including those that have been answered, but not those that are held. */
     int sessions() {
         return sessions;
     }
@@ -120,6 +123,7 @@ final class StreamServer {
         private final StreamFraming framing;
         private final StreamReader reader;
         private Timer deadline;
+        private @Nullable ConnectionHandler held;
         private boolean heard;
         private boolean answered;
         private boolean isPushPull;
@@ -138,6 +142,9 @@ final class StreamServer {
 
         @Override
         public void received(Connection connection, ByteBuffer bytes) {
+            if (held != null) {
+                held.received(connection, bytes);
+            }
             if (answered) {
                 return;
             }
@@ -166,7 +173,7 @@ final class StreamServer {
                     connection.close();
                 } else if (request != null) {
                     conclude();
-                    reportArrival();
+                    StreamClient.reportArrival(reader, metrics);
                     answer(connection, request);
                 }
             } catch (WireException e) {
@@ -182,6 +189,10 @@ final class StreamServer {
 
         @Override
         public void closed(@Nullable Throwable cause) {
+            if (held != null) {
+                held.closed(cause);
+                return;
+            }
             deadline.cancel();
             gone = true;
             sessions--;
@@ -230,19 +241,16 @@ final class StreamServer {
             badInput.rejected(stream.remoteAddress(), new WireException(Reason.TRUNCATED, why));
         }
 
-        private void reportArrival() {
-            metrics.streamReceived(reader.receivedBytes());
-            if (reader.encryptedBytes() > 0) {
-                metrics.encryptedFrameReceived(reader.encryptedBytes());
-            }
-        }
-
         private void answer(Connection connection, Message request) {
             if (request instanceof PushPull theirs) {
                 exchange(connection, theirs);
                 return;
             }
             if (request instanceof Ping ping) {
+                if (ping.hold() && !ping.node().isEmpty() && answersTo.test(ping.node()) && hold()) {
+                    respond(connection, new Ack(ping.sequence(), HeldStreams.HELD));
+                    return;
+                }
                 if (answersTo.test(ping.node())) {
                     respond(connection, new Ack(ping.sequence(), Bytes.EMPTY));
                 } else {
@@ -259,6 +267,16 @@ final class StreamServer {
                 badInput.refused(connection.remoteAddress(), "stream", "it contains no request");
             }
             connection.close();
+        }
+
+        private boolean hold() {
+            held = heldStreams.hold(stream);
+            if (held == null) {
+                return false;
+            }
+            deadline.cancel();
+            sessions--;
+            return true;
         }
 
         /** Answers with the state before the exchange, so that neither side gets back what it has just sent. */

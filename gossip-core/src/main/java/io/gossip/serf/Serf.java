@@ -51,6 +51,7 @@ public final class Serf implements AutoCloseable {
         private final Outbox outbox;
         private final Subscriptions.Run listeners;
         private final SerfNode node;
+        private final ProcessWatch watch;
         private final Inbox inbox;
         private final EventLoop loop;
         private boolean announced;
@@ -68,6 +69,7 @@ public final class Serf implements AutoCloseable {
             this.listeners = subscriptions.connect(config, loop, outbox, this::eventFolded, this::messageDropped);
             this.node = new SerfNode(
                     config, environment, MemberlistNode.NOBODY, metrics, members, outbox, listeners, this::ask);
+            this.watch = node.memberlist().watchProcesses();
             this.inbox = new Inbox(environment.loop(), outbox, node::shutdown);
         }
 
@@ -114,19 +116,21 @@ public final class Serf implements AutoCloseable {
     }
 
     /** Follows the node from one run to the next. */
-    private static final class CurrentWatch implements ProcessWatch {
+    private final class CurrentWatch implements ProcessWatch {
 
         @Override
-        public void keep(String member) {}
+        public void keep(String member) {
+            engine.watch.keep(member);
+        }
 
         @Override
         public boolean isOpen(String member) {
-            return false;
+            return engine.watch.isOpen(member);
         }
 
         @Override
         public boolean isGone(String member) {
-            return false;
+            return engine.watch.isGone(member);
         }
     }
 

@@ -1,5 +1,6 @@
 package io.gossip.virtual;
 
+import io.gossip.internal.Holdable;
 import io.gossip.transport.Connection;
 import io.gossip.transport.ConnectionHandler;
 import io.gossip.transport.Transport;
@@ -13,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * One end of a stream in a {@link VirtualNetwork}. Data arrives in order and without loss, but may be delayed and split into different
  * segments.
  */
-final class VirtualConnection implements Connection {
+final class VirtualConnection implements Connection, Holdable {
 
     private static final long SECOND = 1_000_000_000;
 
@@ -26,7 +27,10 @@ final class VirtualConnection implements Connection {
     private boolean open = true;
     private boolean stalled;
     private long lastArrivalNanos;
+
+    /** Whether it counts as an inbound stream of its owner. */
     private boolean inbound;
+
     private int receivedBytes;
 
     VirtualConnection(
@@ -69,6 +73,14 @@ final class VirtualConnection implements Connection {
     void opened() {
         if (open && handler != null) {
             handler.opened(this);
+        }
+    }
+
+    @Override
+    public void hold() {
+        if (inbound) {
+            inbound = false;
+            owner.streamClosed(remote, receivedBytes);
         }
     }
 

@@ -357,7 +357,7 @@ public final class VirtualTransport implements Transport {
         streamBytes += more;
     }
 
-    /** Called after the node was notified that the stream is closed. */
+    /** Called after the node was notified that the stream is closed, or when it holds the stream. */
     void streamClosed(InetSocketAddress source, int bytes) {
         streams--;
         streamBytes -= bytes;

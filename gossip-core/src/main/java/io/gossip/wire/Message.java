@@ -29,18 +29,34 @@ public sealed interface Message {
      * @param node name of the intended receiver; empty for any receiver
      * @param source where to send the answer; null for the source of the packet
      * @param sourceNode name of the sender; empty if not given
+     * @param hold whether the receiver is asked to hold the stream open after its answer (6.11); means nothing in a packet
      */
-    record Ping(long sequence, String node, @Nullable Address source, String sourceNode) implements Message {
+    record Ping(long sequence, String node, @Nullable Address source, String sourceNode, boolean hold)
+            implements Message {
 
         static final int TYPE = 0;
 
+        // Go does not know the last field.
         private static final FieldNames NAMES =
-                FieldNames.inDeclarationOrder("SeqNo", "Node", "SourceAddr", "SourcePort", "SourceNode");
+                FieldNames.inDeclarationOrder("SeqNo", "Node", "SourceAddr", "SourcePort", "SourceNode", "Hold");
         private static final int SEQ_NO = 0;
         private static final int NODE = 1;
         private static final int SOURCE_ADDR = 2;
         private static final int SOURCE_PORT = 3;
         private static final int SOURCE_NODE = 4;
+        private static final int HOLD = 5;
+
+        /**
+         * Creates an ordinary ping.
+         *
+         * @param sequence repeated in the answer, 32 bits
+         * @param node name of the intended receiver; empty for any receiver
+         * @param source where to send the answer; null for the source of the packet
+         * @param sourceNode name of the sender; empty if not given
+         */
+        public Ping(long sequence, String node, @Nullable Address source, String sourceNode) {
+            this(sequence, node, source, sourceNode, false);
+        }
 
         static Ping read(MsgpackReader in, MessageReader reader) throws WireException {
             long sequence = 0;
@@ -48,6 +64,7 @@ public sealed interface Message {
             Bytes sourceIp = Bytes.EMPTY;
             int sourcePort = 0;
             String sourceNode = "";
+            boolean hold = false;
             StructFields fields = in.readStruct(NAMES);
             for (int field = fields.next(); field != StructFields.END; field = fields.next()) {
                 switch (field) {
@@ -56,15 +73,19 @@ public sealed interface Message {
                     case SOURCE_ADDR -> sourceIp = reader.ip(in);
                     case SOURCE_PORT -> sourcePort = reader.port(in);
                     case SOURCE_NODE -> sourceNode = reader.name(in);
+                    case HOLD -> hold = in.readBoolean();
                     default -> throw new AssertionError(field);
                 }
             }
-            return new Ping(sequence, node, reader.source(sourceIp, sourcePort), sourceNode);
+            return new Ping(sequence, node, reader.source(sourceIp, sourcePort), sourceNode, hold);
         }
 
         void write(MessageWriter out) {
             out.type(TYPE);
-            out.struct(2 + MessageWriter.sourceFields(source, sourceNode));
+            out.struct((hold ? 3 : 2) + MessageWriter.sourceFields(source, sourceNode));
+            if (hold) {
+                out.bool(NAMES, HOLD, true);
+            }
             out.string(NAMES, NODE, node);
             out.unsigned(NAMES, SEQ_NO, sequence);
             out.sourceAddr(NAMES, SOURCE_ADDR, source);
@@ -149,7 +170,8 @@ public sealed interface Message {
      * Answers a {@link Ping}, or forwards the answer to an {@link IndirectPing} (4.3).
      *
      * @param sequence the number of the ping, 32 bits
-     * @param payload added by the application of the answering node; empty in forwarded answers and over TCP
+     * @param payload added by the application of the answering node; empty in forwarded answers, and over TCP
+     *     unless the stream is held (6.11)
      */
     record Ack(long sequence, Bytes payload) implements Message {
 

@@ -7,6 +7,7 @@ import io.gossip.Gossip;
 import io.gossip.GossipBuilder;
 import io.gossip.GossipNode;
 import io.gossip.discovery.ServiceInstance;
+import io.gossip.internal.ProcessWatch;
 import io.gossip.serf.Member;
 import io.gossip.serf.MemberEvent;
 import io.gossip.serf.MemberStatus;
@@ -90,6 +91,19 @@ class GoSerfInteropIT {
                             "go-1", "billing", "127.0.0.1", 8080, false, Map.of("zone", "a"), "go-1"));
         });
         assertThat(eventTypes("go-1")).containsExactly(MemberEvent.Type.JOIN);
+        assertThat(go.complaints()).isEmpty();
+    }
+
+    @Test
+    void onlyJavaNodesAreWatchedAndAgentsPassOnThatTheyCanBe() {
+        GoAgent go = go("go-1");
+        java("java-1", Map.of(), go.address());
+        GossipNode caller = java("java-2", Map.of(), go.address());
+        ProcessWatch watch = caller.serf().processWatch();
+        watch.keep("go-1");
+        watch.keep("java-1");
+        within(JOINING).until(() -> watch.isOpen("java-1") && status(caller, "go-1") == MemberStatus.ALIVE);
+        assertThat(watch.isOpen("go-1") || watch.isGone("go-1")).isFalse();
         assertThat(go.complaints()).isEmpty();
     }
 

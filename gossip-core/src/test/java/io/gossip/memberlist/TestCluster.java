@@ -25,6 +25,9 @@ final class TestCluster {
     /** Whether nodes that start get a certificate. */
     boolean certificates;
 
+    /** Whether nodes that start let callers watch their process. */
+    boolean watched;
+
     TestCluster(long seed) {
         this(seed, MemberlistConfig::lan);
     }
@@ -63,6 +66,9 @@ final class TestCluster {
             transport.certify();
         }
         TestNode node = new TestNode(this, settings.build(), transport, ownAddress, seed * 1000 + started++);
+        if (watched) {
+            node.node.watchProcesses();
+        }
         running.add(node);
         return node;
     }

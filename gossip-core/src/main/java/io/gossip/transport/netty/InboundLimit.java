@@ -33,7 +33,10 @@ final class InboundLimit extends InboundHandler {
     private final int maxPerPeer;
     private final Consumer<InetSocketAddress> onRefused;
     private final Map<InetAddress, Integer> perPeer = new HashMap<>();
-    private int overall;
+
+    /** The peer of each stream, by the future of its end. */
+    private final Map<Future<Void>, InetAddress> counted = new HashMap<>();
+
     private long restNanos = FIRST_REST_NANOS;
 
     /** Only written on the loop, but read from any thread. */
@@ -77,7 +80,7 @@ final class InboundLimit extends InboundHandler {
     /** Whether a peer may open another stream; reports the refusal if not. */
     @SuppressWarnings("NonAtomicVolatileUpdate") // one writer
     boolean admits(InetSocketAddress remote) {
-        if (overall < maxOverall && perPeer.getOrDefault(remote.getAddress(), 0) < maxPerPeer) {
+        if (counted.size() < maxOverall && perPeer.getOrDefault(remote.getAddress(), 0) < maxPerPeer) {
             return true;
         }
         refused++;
@@ -87,13 +90,17 @@ final class InboundLimit extends InboundHandler {
 
     /** Counts a stream until it has ended. */
     void count(InetSocketAddress remote, Future<Void> ended) {
-        InetAddress peer = remote.getAddress();
-        overall++;
-        perPeer.merge(peer, 1, Integer::sum);
-        ended.addListener(closed -> {
-            overall--;
+        counted.put(ended, remote.getAddress());
+        perPeer.merge(remote.getAddress(), 1, Integer::sum);
+        ended.addListener(closed -> release(ended));
+    }
+
+    /** Stops counting a stream, even if it has not ended yet. Has no effect when repeated. */
+    void release(Future<Void> ended) {
+        InetAddress peer = counted.remove(ended);
+        if (peer != null) {
             perPeer.computeIfPresent(peer, (address, count) -> count == 1 ? null : count - 1);
-        });
+        }
     }
 
     @Override

@@ -1,5 +1,7 @@
 package io.gossip.transport.netty;
 
+import io.gossip.internal.ConnectListener;
+import io.gossip.internal.Holdable;
 import io.gossip.runtime.Timer;
 import io.gossip.transport.Connection;
 import io.gossip.transport.ConnectionHandler;
@@ -40,7 +42,7 @@ import org.slf4j.LoggerFactory;
  * streams. What is queued for it is still sent.
  */
 @SuppressWarnings("FutureReturnValueIgnored") // channelInactive() reports the result of a close
-final class NettyConnection extends InboundHandler implements Connection {
+final class NettyConnection extends InboundHandler implements Connection, Holdable {
 
     private static final Logger log = LoggerFactory.getLogger(NettyConnection.class);
 
@@ -72,6 +74,7 @@ final class NettyConnection extends InboundHandler implements Connection {
     private @Nullable Throwable endedBy;
     private boolean peerEnded;
     private @Nullable Function<Connection, ConnectionHandler> acceptor;
+    private @Nullable InboundLimit countedBy;
     private @Nullable SslHandler tls;
     private boolean handshaking;
     private Timer deadline = () -> {};
@@ -102,7 +105,8 @@ final class NettyConnection extends InboundHandler implements Connection {
      * Starts the deadline of a stream opened by a peer, and assigns a handler to it. If this node has a certificate, the
      * handler is assigned when the first bytes have shown whether the stream uses TLS.
      */
-    void accepted(Function<Connection, ConnectionHandler> acceptor) {
+    void accepted(Function<Connection, ConnectionHandler> acceptor, InboundLimit countedBy) {
+        this.countedBy = countedBy;
         Duration limit = node.config().inboundDeadline();
         deadline = node.loop()
                 .schedule(
@@ -137,6 +141,9 @@ final class NettyConnection extends InboundHandler implements Connection {
             if (tlsTimeoutMillis == 0) {
                 guarded(() -> opener.opened(this));
             } else {
+                if (opener instanceof ConnectListener listener) {
+                    guarded(listener::connected);
+                }
                 secure(true, tlsTimeoutMillis, () -> guarded(() -> opener.opened(this)));
             }
         }
@@ -167,6 +174,14 @@ final class NettyConnection extends InboundHandler implements Connection {
             if (accepted) {
                 node.onInsecure().accept(remote, String.valueOf(why.getMessage()));
             }
+        }
+    }
+
+    @Override
+    public void hold() {
+        deadline.cancel();
+        if (countedBy != null) {
+            countedBy.release(channel.closeFuture());
         }
     }
 

@@ -226,7 +226,13 @@ public final class NettyTransport implements Transport {
             return;
         }
         long millis = Math.max(1, TimeUnit.NANOSECONDS.toMillis(timeoutNanos));
-        SocketChannel channel = new NioSocketChannel();
+        SocketChannel channel;
+        try {
+            channel = new NioSocketChannel();
+        } catch (ChannelException e) { // no file descriptors are left, which is no fault of the node
+            loop.execute(() -> opener.closed(e));
+            return;
+        }
         channel.config().setConnectTimeoutMillis((int) Math.min(millis, Integer.MAX_VALUE));
         NettyConnection connection = new NettyConnection(channel, to, streams, opener);
         if (register(channel, connection)) {
@@ -274,7 +280,7 @@ public final class NettyTransport implements Transport {
         if (acceptor == null) {
             connection.cut(new ClosedChannelException());
         } else {
-            connection.accepted(acceptor::connectionAccepted);
+            connection.accepted(acceptor::connectionAccepted, limit);
         }
     }
 

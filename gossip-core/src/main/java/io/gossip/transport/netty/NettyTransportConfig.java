@@ -16,7 +16,8 @@ import java.time.Duration;
  * @param maxInboundConnectionsPerPeer the same limit for each IP address. Nodes behind one address, for example behind
  *     a NAT gateway or in a test on one machine, share it
  * @param inboundDeadline how long an accepted stream may be open in total, whatever happens. A last resort above the
- *     protocol's own deadlines: by default twice its TCP timeout, once for the request and once for the answer
+ *     protocol's own deadlines: by default twice its TCP timeout, once for the request and once for the answer.
+ *     Like the two limits above, it does not apply to the idle streams that a node holds for its callers
  * @param closeTimeout how long a closed stream may take to send what is queued before it is aborted
  * @param writeBufferBytes how many unsent bytes one stream may have before it is aborted; must be sufficient for the
  *     largest message

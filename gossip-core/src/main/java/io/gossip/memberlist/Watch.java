@@ -1,0 +1,258 @@
+package io.gossip.memberlist;
+
+import io.gossip.runtime.EventLoop;
+import io.gossip.runtime.Timer;
+import io.gossip.wire.Address;
+import io.gossip.wire.Message.Ack;
+import io.gossip.wire.Message.Ping;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Keeps an idle connection to one member, and finds out what its end means (protocol reference, section 6.11).
+ *
+ * <p>A proxy or a firewall can end the connection as well as the death of the process. So the end only raises a doubt:
+ * the member is pinged, and a new connection is opened. Any answer ends the doubt. Until then, the member is gone if the
+ * new connection
+ *
+ * <ul>
+ *   <li>is refused,
+ *   <li>has not connected after a short wait, since Windows reports a refusal only after 2 s, or
+ *   <li>is closed, as by a proxy in front of a dead process. This only counts after the same wait: a live member that
+ *       has no room for the connection closes it too, but answers the ping.
+ * </ul>
+ *
+ * <p>A connection that is accepted and stays silent shows nothing, because the process may be paused.
+ */
+final class Watch implements WatchStream.Listener {
+
+    /** The short wait, in addition to two round trips. */
+    private static final long PATIENCE_NANOS = Duration.ofMillis(25).toNanos();
+
+    /** This many connections may follow each other at once; after that, one for each {@link #PAUSE_NANOS}. */
+    private static final int BURST = 5;
+
+    /** Also the pause after a failed attempt, which doubles with each further one, and the longest between pings. */
+    private static final long PAUSE_NANOS = Duration.ofSeconds(1).toNanos();
+
+    private static final long LONGEST_PAUSE_NANOS = Duration.ofMinutes(1).toNanos();
+
+    /**
+     * A member that is gone is probed after the probe timeout divided by this number. Not at once, because such a probe
+     * tells the whole cluster of a refusal, even if the ack is on its way.
+     */
+    private static final int SILENT = 4;
+
+    /**
+     * What all watches of a node use.
+     *
+     * @param gone the names of the members that are gone, for readers on other threads
+     */
+    record Tools(
+            Probe.Tools probing,
+            FailureDetector detector,
+            SecureStreams streams,
+            BadInput badInput,
+            Set<String> gone) {}
+
+    private final Tools tools;
+    private final Probe.Tools node;
+    private final EventLoop loop;
+    private final MemberEntry member;
+    private final Address address;
+    private @Nullable WatchStream stream;
+    private @Nullable Doubt doubt;
+    private Timer nextAttempt = () -> {};
+    private long pauseNanos = PAUSE_NANOS;
+
+    /** When the attempts so far would have ended if each took {@link #PAUSE_NANOS}. */
+    private long paidOffAt;
+
+    /** The shortest time in which TCP has connected; negative before the first confirmation. */
+    private long roundTripNanos = -1;
+
+    private volatile boolean open;
+
+    Watch(Tools tools, MemberEntry member) {
+        this.tools = tools;
+        this.node = tools.probing();
+        this.loop = node.loop();
+        this.member = member;
+        this.address = member.address;
+        this.paidOffAt = loop.nanoTime();
+    }
+
+    /** May be called from any thread. */
+    boolean isOpen() {
+        return open;
+    }
+
+    boolean isAt(Address current) {
+        return address.equals(current);
+    }
+
+    /** Opens a connection, as soon as the rate allows it. */
+    void connect() {
+        nextAttempt.cancel();
+        long now = loop.nanoTime();
+        long debtNanos = Math.max(0, paidOffAt - now);
+        long waitNanos = debtNanos - (BURST - 1) * PAUSE_NANOS;
+        if (waitNanos > 0) {
+            nextAttempt = loop.schedule(waitNanos, this::connect);
+            return;
+        }
+        paidOffAt = now + debtNanos + PAUSE_NANOS;
+        stream = new WatchStream(tools, member.name, this);
+        stream.open(address.socketAddress());
+        if (doubt != null) {
+            doubt.connecting();
+        }
+    }
+
+    /** The member has announced itself or was reported, so it may have restarted. */
+    void heardOf() {
+        if (doubt != null) {
+            doubt.ping();
+        }
+    }
+
+    void heartbeat() {
+        if (open && stream != null) {
+            stream.heartbeat();
+        }
+    }
+
+    void stop() {
+        open = false;
+        nextAttempt.cancel();
+        endDoubt();
+        if (stream != null) {
+            stream.close();
+            stream = null;
+        }
+    }
+
+    @Override
+    public void held(long connectNanos) {
+        roundTripNanos = roundTripNanos < 0 ? connectNanos : Math.min(roundTripNanos, connectNanos);
+        pauseNanos = PAUSE_NANOS;
+        endDoubt();
+        open = true;
+    }
+
+    @Override
+    public void declined() {
+        endDoubt();
+        connectLater();
+    }
+
+    @Override
+    public void ended(boolean refused) {
+        if (open) {
+            open = false;
+            stream = null;
+            doubt = new Doubt();
+            doubt.start();
+            connect();
+        } else {
+            connectLater();
+            if (doubt != null) {
+                doubt.attemptFailed(refused);
+            }
+        }
+    }
+
+    private void connectLater() {
+        stream = null;
+        nextAttempt = loop.schedule(pauseNanos, this::connect);
+        pauseNanos = Math.min(2 * pauseNanos, LONGEST_PAUSE_NANOS);
+    }
+
+    private void endDoubt() {
+        if (doubt != null) {
+            doubt.end();
+            doubt = null;
+        }
+    }
+
+    /** Lasts from the end of a held connection until the member answers. */
+    private final class Doubt implements PendingAcks.Listener {
+
+        private final long since = loop.nanoTime();
+        private final long sequence = node.pendingAcks().newNumber();
+        private final long patienceNanos = PATIENCE_NANOS + 2 * roundTripNanos;
+        private long betweenPingsNanos = patienceNanos;
+        private @Nullable Timer nextPing;
+        private @Nullable Timer patience;
+        private boolean overdue;
+
+        void start() {
+            node.pendingAcks().register(sequence, this);
+            keepPinging();
+        }
+
+        /** Without updates, which a dead member would use up. */
+        void ping() {
+            Ping ping = new Ping(sequence, member.name, null, node.config().name());
+            node.sender().sendAlone(List.of(ping), address.socketAddress(), member.versions, PacketSender.NO_LISTENER);
+        }
+
+        void connecting() {
+            if (patience == null) {
+                patience = loop.schedule(patienceNanos, this::patienceEnded);
+            }
+        }
+
+        void attemptFailed(boolean refused) {
+            if (refused || overdue) {
+                tools.gone().add(member.name);
+            }
+        }
+
+        @Override
+        public void acked(Ack ack) {
+            answered();
+        }
+
+        void end() {
+            tools.gone().remove(member.name);
+            node.pendingAcks().remove(sequence);
+            if (nextPing != null) {
+                nextPing.cancel();
+            }
+            if (patience != null) {
+                patience.cancel();
+            }
+        }
+
+        private void patienceEnded() {
+            overdue = true;
+            if (stream == null || !stream.isConnected()) {
+                tools.gone().add(member.name);
+            }
+        }
+
+        private void keepPinging() {
+            if (member.answeredProbeBegunAt - since > 0) { // through a helper, perhaps
+                answered();
+                return;
+            }
+            ping();
+            nextPing = loop.schedule(betweenPingsNanos, this::keepPinging);
+            betweenPingsNanos = Math.min(2 * betweenPingsNanos, PAUSE_NANOS);
+            long silentNanos = node.config().probing().timeout().toNanos() / SILENT;
+            if (tools.gone().contains(member.name) && loop.nanoTime() - since >= silentNanos) {
+                tools.detector().probeNow(member.name);
+            }
+        }
+
+        private void answered() {
+            endDoubt();
+            if (stream == null) {
+                connect();
+            }
+        }
+    }
+}
