@@ -79,6 +79,8 @@
         <dependency>
             <groupId>io.github.openfeign</groupId>
             <artifactId>feign-hc5</artifactId>
+            <!-- On both lines of Spring Cloud. -->
+            <version>13.17</version>
             <scope>test</scope>
         </dependency>
         <dependency>

@@ -50,16 +50,16 @@ record Cell(Client client, Retry retry, Service service, HttpMethod method, Body
     boolean mustSucceed() {
         return switch (fault) {
             case REFUSES -> true;
-            case REFUSES_AFTER_ANSWERING -> method.equals(GET) || survivesLateRefusal();
+            case REFUSES_AFTER_ANSWERING -> method.equals(GET) || (method.equals(PUT) && keepsBodyAfterRefusal());
             default -> false;
         };
     }
 
-    private boolean survivesLateRefusal() {
+    private boolean keepsBodyAfterRefusal() {
         return switch (client.api()) {
-            // These hold the body in memory, but cannot prove that nothing was sent.
-            case REST_CLIENT, REST_TEMPLATE, HTTP_SERVICE, FEIGN -> !method.equals(POST);
-            // Reactor Netty does not touch the request before it is connected.
+            // These hold the body in memory.
+            case REST_CLIENT, REST_TEMPLATE, HTTP_SERVICE, FEIGN -> true;
+            // Only Reactor Netty connects before it takes the body.
             case WEB_CLIENT, REACTIVE_HTTP_SERVICE, WEBFLUX_GATEWAY -> client.library() == Library.REACTOR;
             case WEBMVC_GATEWAY -> false;
         };

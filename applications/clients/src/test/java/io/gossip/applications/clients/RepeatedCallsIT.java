@@ -99,8 +99,8 @@ class RepeatedCallsIT {
     }
 
     /**
-     * Several attempts at the faulty instance would be allowed: OkHttp and {@code HttpURLConnection} make them below
-     * the load balancer, with or without the starter.
+     * Counts instances. OkHttp and {@code HttpURLConnection} try the same instance again below the load balancer, with
+     * or without the starter.
      */
     private void assertRanOnce(Cell cell, Call call) {
         assertThat(healthy.attemptsOf(call))
