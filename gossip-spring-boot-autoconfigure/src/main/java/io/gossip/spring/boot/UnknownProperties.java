@@ -1,5 +1,6 @@
 package io.gossip.spring.boot;
 
+import io.gossip.keyring.KeyText;
 import io.gossip.runtime.ConfigurationException;
 import java.io.IOException;
 import java.io.InputStream;
@@ -19,6 +20,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.context.properties.bind.DataObjectPropertyName;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName.Form;
@@ -35,6 +37,8 @@ import org.springframework.core.env.SystemEnvironmentPropertySource;
  * reported only if it resembles one of our properties or is in one of our groups, and if no library on the class path
  * describes it. Environment variables are reported only if misspelled, because Kubernetes adds variables such as
  * {@code GOSSIP_PORT} for a service named {@code gossip}.
+ *
+ * <p>A name stops the start only if it is clearly meant to turn on encryption. A word in common is not enough.
  */
 final class UnknownProperties {
 
@@ -43,6 +47,9 @@ final class UnknownProperties {
     private static final ConfigurationPropertyName ROOT = ConfigurationPropertyName.of("gossip");
     private static final ConfigurationPropertyName KEYS = ROOT.append("encryption");
     private static final ConfigurationPropertyName CERTIFICATES = ROOT.append("ssl");
+    private static final ConfigurationPropertyName KEY = KEYS.append("key");
+    private static final Set<ConfigurationPropertyName> TURN_ON_ENCRYPTION =
+            Set.of(KEY, KEYS.append("keyring-file"), CERTIFICATES.append("bundle"));
     private static final int MOST_TYPING_ERRORS = 2;
     private static final int LETTERS_PER_TYPING_ERROR = 3;
 
@@ -77,35 +84,51 @@ final class UnknownProperties {
                 boolean variables = source.getUnderlyingSource() instanceof SystemEnvironmentPropertySource;
                 names.stream()
                         .filter(ROOT::isAncestorOf)
-                        .flatMap(name -> check.complaint(name, variables, encrypted).stream())
+                        .flatMap(name ->
+                                check
+                                        .complaint(name, variables, !encrypted && meansEncryption(name, environment))
+                                        .stream())
                         .forEach(complaints::add);
             }
         }
         return complaints;
     }
 
-    private Optional<String> complaint(ConfigurationPropertyName name, boolean variable, boolean encrypted) {
+    private Optional<String> complaint(ConfigurationPropertyName name, boolean variable, boolean fatal) {
         if (ours.stream().anyMatch(property -> isMeant(property, name, variable))) {
             return Optional.empty();
         }
-        List<ConfigurationPropertyName> similar = ours.stream()
-                .filter(property -> isMisspelled(property, name) || (!variable && hasWordsOf(property, name)))
-                .toList();
         boolean inOurGroup = !variable && groups.stream().anyMatch(group -> group.isAncestorOf(name));
+        boolean amongOurs = inOurGroup || (!variable && ROOT.isParentOf(name));
+        List<ConfigurationPropertyName> similar = ours.stream()
+                .filter(property -> isMisspelled(property, name) || (amongOurs && hasWordsOf(property, name)))
+                .toList();
         if ((similar.isEmpty() && !inOurGroup) || isDescribed(name)) {
             return Optional.empty();
         }
         String meant = similar.stream().map(Object::toString).collect(Collectors.joining(" or "));
-        if (!encrypted && Stream.concat(Stream.of(name), similar.stream()).anyMatch(UnknownProperties::encrypts)) {
-            throw new ConfigurationException(
-                    name.toString(), "unknown", "named " + (meant.isEmpty() ? KEYS.append("key") : meant));
+        if (fatal) {
+            throw new ConfigurationException(name.toString(), "unknown", "named " + (meant.isEmpty() ? KEY : meant));
         }
         return Optional.of("There is no property '" + name + "', so it has no effect"
                 + (similar.isEmpty() ? "" : ". Did you mean " + meant + "?"));
     }
 
-    private static boolean encrypts(ConfigurationPropertyName property) {
-        return KEYS.isAncestorOf(property) || CERTIFICATES.isAncestorOf(property);
+    private static boolean meansEncryption(ConfigurationPropertyName name, Environment environment) {
+        return KEYS.isAncestorOf(name)
+                || CERTIFICATES.isAncestorOf(name)
+                || TURN_ON_ENCRYPTION.stream().anyMatch(property -> isMisspelled(property, name))
+                || (name.equals(ROOT.append("key")) && isKey(name, environment));
+    }
+
+    private static boolean isKey(ConfigurationPropertyName name, Environment environment) {
+        try {
+            KeyText.parse(GossipProperties.text(
+                    Binder.get(environment).bind(name.toString(), String.class).orElse("")));
+            return true;
+        } catch (IllegalArgumentException somethingElse) {
+            return false;
+        }
     }
 
     private void collect(ConfigurationPropertyName group, Class<?> type) {

@@ -62,6 +62,10 @@ class UnknownPropertiesTest {
                 "gossip.interop.matrix",
                 "gossip.girls.season",
                 "gossip.home",
+                "gossip.audit.file",
+                "gossip.audit.key",
+                "gossip.messages.bundle",
+                "gossip.database.host",
                 "gossipy.seed"
             })
     void ignoresValidAndForeignNames(String name) {
@@ -98,12 +102,33 @@ class UnknownPropertiesTest {
 
     @ParameterizedTest
     @ValueSource(
-            strings = {"gossip.encryption.keys", "gossip.encription.key", "gossip.key", "gossip.encryption.password"})
+            strings = {
+                "gossip.encryption.keys",
+                "gossip.encription.key",
+                "gossip.encryption-key",
+                "gossip.encryption.password"
+            })
     void rejectsAMisspelledKey(String written) {
         assertThatExceptionOfType(ConfigurationException.class)
                 .isThrownBy(() -> find(new MapPropertySource("application.yml", Map.of(written, "secret"))))
                 .withMessageStartingWith(written + " is unknown, but must be named gossip.encryption.key")
                 .withMessageNotContaining("secret");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"gossip.file", "gossip.key", "gossip.names", "gossip.bundle", "gossip.sql.name"})
+    void onlyWarnsOfANameThatMayBeTheApplicationsOwn(String name) {
+        assertThat(find(new MapPropertySource("application.yml", Map.of(name, "rumours"))))
+                .hasSize(1);
+    }
+
+    @Test
+    void rejectsAKeyWithoutItsGroup() {
+        String key = "MDEyMzQ1Njc4OWFiY2RlZg==";
+        assertThatExceptionOfType(ConfigurationException.class)
+                .isThrownBy(() -> find(new MapPropertySource("application.yml", Map.of("gossip.key", key))))
+                .withMessageContaining("must be named gossip.encryption.key")
+                .withMessageNotContaining(key);
     }
 
     @Test
