@@ -23,6 +23,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.SpringBootConfiguration;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.builder.SpringApplicationBuilder;
@@ -33,7 +35,9 @@ import org.springframework.cloud.client.ServiceInstance;
 import org.springframework.cloud.client.discovery.DiscoveryClient;
 import org.springframework.cloud.config.client.ConfigServerInstanceProvider;
 import org.springframework.cloud.config.server.EnableConfigServer;
+import org.springframework.cloud.context.encrypt.EncryptorFactory;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.security.crypto.encrypt.TextEncryptor;
 
 /** A real config server in a cluster, and applications that locate it there before they start. */
 @ExtendWith(OutputCaptureExtension.class)
@@ -93,6 +97,29 @@ class ConfigServerLookupIT {
         ConfigurableApplicationContext server = startServer(PROTECTED);
 
         ConfigurableApplicationContext shop = startShop(and(PROTECTED, "gossip.seeds=" + address(server)));
+
+        assertThat(greeting(shop)).isEqualTo("hello");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"spring.config.import=configserver:", "spring.cloud.bootstrap.enabled=true"})
+    void decryptsTheSettingsOfTheCluster(String mode) {
+        ConfigurableApplicationContext server = startServer(PROTECTED);
+        TextEncryptor cipher = new EncryptorFactory().create("master");
+        String[] encrypted = Stream.of(and(PROTECTED, "gossip.seeds=" + address(server) + "," + address(server)))
+                .map(property -> property.split("=", 2))
+                .map(property -> property[0] + "={cipher}" + cipher.encrypt(property[1]))
+                .toArray(String[]::new);
+
+        ConfigurableApplicationContext shop = start(
+                new SpringApplicationBuilder(Shop.class),
+                and(
+                        encrypted,
+                        mode,
+                        "encrypt.key=master",
+                        "spring.application.name=shop",
+                        "spring.cloud.config.enabled=true",
+                        "spring.cloud.config.discovery.enabled=true"));
 
         assertThat(greeting(shop)).isEqualTo("hello");
     }

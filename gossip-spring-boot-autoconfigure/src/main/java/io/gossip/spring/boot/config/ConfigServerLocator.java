@@ -33,16 +33,20 @@ final class ConfigServerLocator
             ConfigServerInstanceProvider.Function.class;
 
     private final @Nullable InstanceSupplier<ConfigServerInstanceProvider.Function> otherRegistry;
-    private final Environment environment;
+    private final Supplier<Binder> properties;
     private ConfigServerInstanceProvider.Function other = serviceId -> List.of();
     private volatile @Nullable ApplicationContext application;
     private volatile List<ServiceInstance> known = List.of();
 
-    /** @param otherRegistry the function that another library has registered, or null */
+    /**
+     * @param otherRegistry the function that another library has registered, or null
+     * @param properties reads the properties if the config client passes no binder
+     */
     ConfigServerLocator(
-            @Nullable InstanceSupplier<ConfigServerInstanceProvider.Function> otherRegistry, Environment environment) {
+            @Nullable InstanceSupplier<ConfigServerInstanceProvider.Function> otherRegistry,
+            Supplier<Binder> properties) {
         this.otherRegistry = otherRegistry;
-        this.environment = environment;
+        this.properties = properties;
     }
 
     /**
@@ -51,7 +55,7 @@ final class ConfigServerLocator
     static void register(ConfigurableBootstrapContext bootstrap, Environment environment) {
         var registered = bootstrap.isRegistered(TYPE) ? bootstrap.getRegisteredInstanceSupplier(TYPE) : null;
         if (!(registered instanceof ConfigServerLocator)) {
-            ConfigServerLocator locator = new ConfigServerLocator(registered, environment);
+            ConfigServerLocator locator = new ConfigServerLocator(registered, () -> Binder.get(environment));
             bootstrap.register(TYPE, locator);
             bootstrap.addCloseListener(started -> locator.application = started.getApplicationContext());
         }
@@ -68,12 +72,13 @@ final class ConfigServerLocator
 
     @Override
     public List<ServiceInstance> apply(String serviceId) {
-        return locate(serviceId, Binder.get(environment), () -> other.apply(serviceId));
+        return locate(serviceId, properties.get(), () -> other.apply(serviceId));
     }
 
     @Override
     public List<ServiceInstance> apply(String serviceId, Binder binder, BindHandler handler, Log log) {
-        return locate(serviceId, binder, () -> other.apply(serviceId, binder, handler, log));
+        return locate(
+                serviceId, new DecryptingBinder(binder, handler), () -> other.apply(serviceId, binder, handler, log));
     }
 
     private List<ServiceInstance> locate(String serviceId, Binder binder, Supplier<List<ServiceInstance>> elsewhere) {
