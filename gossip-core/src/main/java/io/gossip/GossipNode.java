@@ -16,6 +16,7 @@ import io.gossip.serf.SerfState;
 import io.gossip.wire.Address;
 import java.net.InetSocketAddress;
 import java.security.cert.X509Certificate;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -52,9 +53,16 @@ public final class GossipNode implements AutoCloseable {
     private final LocalKeys keys;
     private final @Nullable ExitHook exitHook;
     private volatile Surroundings surroundings;
+    private volatile FirstJoin firstJoin;
     private volatile boolean closed;
 
-    private GossipNode(NodePlan plan, Options options, MemberLog memberLog, Serf serf, Surroundings surroundings) {
+    private GossipNode(
+            NodePlan plan,
+            Options options,
+            MemberLog memberLog,
+            Serf serf,
+            Surroundings surroundings,
+            FirstJoin firstJoin) {
         this.plan = plan;
         this.options = options;
         this.memberLog = memberLog;
@@ -62,6 +70,7 @@ public final class GossipNode implements AutoCloseable {
         this.catalog = new ServiceCatalog(serf::members);
         this.keys = surroundings.keys();
         this.surroundings = surroundings;
+        this.firstJoin = firstJoin;
         this.exitHook = options.leaveOnShutdown() ? ExitHook.install(this::close) : null;
         if (plan.name() == null) {
             // Not on the thread of the listeners, which would have to wait for the restart.
@@ -78,12 +87,13 @@ public final class GossipNode implements AutoCloseable {
         listeners.add(0, memberLog);
         Surroundings.Starter<GossipNode> starter = (memberlist, environment, surroundings) -> {
             memberLog.leaveOut(memberlist.name());
+            FirstJoin firstJoin = new FirstJoin(memberlist, environment, surroundings, plan.bindAddress());
             return Serf.start(
                             settings(plan, memberlist, surroundings.keys(), surroundings),
                             environment,
                             plan.metrics(),
                             listeners)
-                    .thenApply(serf -> new GossipNode(plan, options, memberLog, serf, surroundings));
+                    .thenApply(serf -> new GossipNode(plan, options, memberLog, serf, surroundings, firstJoin));
         };
         return (options.connected()
                         ? Surroundings.connected(plan, options.joinLocalNodes(), starter)
@@ -156,6 +166,18 @@ public final class GossipNode implements AutoCloseable {
     }
 
     /**
+     * The outcome of this node's first attempt to join, for programs that need other members right after the start. The attempt ends when
+     * the node knows another member, or when no seed has answered. The node keeps trying afterwards, whatever the outcome.
+     *
+     * @param limit how long the attempt may take, counted from the start of the node or from {@link #connect}
+     * @return completes with the reason why the node is alone, or empty if it is not; already complete if the attempt has ended, the limit
+     *     has passed or the node is not connected
+     */
+    public CompletableFuture<Optional<String>> firstJoin(Duration limit) {
+        return firstJoin.outcome(serf, limit);
+    }
+
+    /**
      * Opens the sockets and joins the seeds, unless this node is already connected. Address, port and generated name are chosen again
      * and may differ from those before {@link #disconnect}; tags and listeners are kept. Waits and fails like {@link GossipBuilder#start};
      * if it fails, the node is closed.
@@ -220,6 +242,7 @@ public final class GossipNode implements AutoCloseable {
         surroundings.release().run();
         surroundings = GossipBuilder.await(starting.apply((memberlist, environment, opened) -> {
             memberLog.leaveOut(memberlist.name());
+            firstJoin = new FirstJoin(memberlist, environment, opened, plan.bindAddress());
             return serf.restart(settings(plan, memberlist, keys, opened), environment, plan.metrics())
                     .thenApply(done -> opened);
         }));
