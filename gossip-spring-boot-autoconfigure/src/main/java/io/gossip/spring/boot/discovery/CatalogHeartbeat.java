@@ -7,11 +7,16 @@ import io.gossip.runtime.Subscription;
 import io.gossip.runtime.UserCode;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.ThreadPoolExecutor.DiscardPolicy;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.DisposableBean;
+import org.springframework.boot.context.event.ApplicationReadyEvent;
 import org.springframework.cloud.client.discovery.event.HeartbeatEvent;
-import org.springframework.context.ApplicationEventPublisher;
+import org.springframework.cloud.client.discovery.event.InstanceRegisteredEvent;
+import org.springframework.context.ApplicationEvent;
+import org.springframework.context.ApplicationListener;
+import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.SmartLifecycle;
 
 /**
@@ -22,15 +27,21 @@ import org.springframework.context.SmartLifecycle;
  * although its services are withdrawn then. The event's value is a counter, because listeners compare it with the last
  * value they saw. Events are published on a thread of their own, so that a slow listener delays only other listeners,
  * and the state here needs no lock.
+ *
+ * <p>Such listeners also read the services when the application is ready or registered, on the thread that starts it.
+ * That reading may begin before a heartbeat and end after it, and so replace a newer copy. Therefore the heartbeat is
+ * repeated after the listeners of these events.
  */
 final class CatalogHeartbeat implements SmartLifecycle, DisposableBean {
 
     private final ServiceCatalog catalog;
     private final Function<Runnable, Subscription> membersChanged;
-    private final ApplicationEventPublisher publisher;
+    private final ConfigurableApplicationContext context;
     private final ThreadPoolExecutor thread = DaemonThreadFactory.executor("gossip-heartbeat", 1, 1);
 
     private final UserCode listeners = new UserCode(System::nanoTime);
+    private final ApplicationListener<ApplicationEvent> afterOtherListeners = this::repeatAfter;
+    private final AtomicBoolean repeats = new AtomicBoolean();
     private Catalog announced = Catalog.EMPTY;
     private long changes;
     private volatile @Nullable Subscription subscription;
@@ -40,37 +51,51 @@ final class CatalogHeartbeat implements SmartLifecycle, DisposableBean {
      *
      * @param catalog the services
      * @param membersChanged registers a callback for changes of the member list
-     * @param publisher publishes the events
+     * @param context publishes the events
      */
     CatalogHeartbeat(
             ServiceCatalog catalog,
             Function<Runnable, Subscription> membersChanged,
-            ApplicationEventPublisher publisher) {
+            ConfigurableApplicationContext context) {
         this.catalog = catalog;
         this.membersChanged = membersChanged;
-        this.publisher = publisher;
+        this.context = context;
         thread.setRejectedExecutionHandler(new DiscardPolicy()); // one queued run sees all changes until it starts
     }
 
     @Override
     public void start() {
         subscription = membersChanged.apply(() -> thread.execute(this::beat));
+        // Spring calls listeners of the same order in the order in which they were added.
+        context.addApplicationListener(afterOtherListeners);
         // Announces the services that were found before the start.
         thread.execute(this::beat);
     }
 
+    private void repeatAfter(ApplicationEvent event) {
+        if (event instanceof ApplicationReadyEvent || event instanceof InstanceRegisteredEvent) {
+            repeats.set(true);
+            thread.execute(this::beat);
+        }
+    }
+
+    /** Compares identity: the services may have changed and changed back, and a listener has read them in between. */
+    @SuppressWarnings("ReferenceEquality")
     private void beat() {
+        boolean repeated = repeats.getAndSet(false);
         Catalog now = catalog.current();
-        if (isRunning() && !now.equals(announced)) {
+        boolean nothingYet = changes == 0 && now.equals(Catalog.EMPTY);
+        if (isRunning() && !nothingYet && (repeated || now != announced)) {
             announced = now;
             changes++;
             listeners.run(
-                    "A listener for HeartbeatEvent", () -> publisher.publishEvent(new HeartbeatEvent(this, changes)));
+                    "A listener for HeartbeatEvent", () -> context.publishEvent(new HeartbeatEvent(this, changes)));
         }
     }
 
     @Override
     public void stop() {
+        context.removeApplicationListener(afterOtherListeners);
         Subscription ending = subscription;
         subscription = null;
         if (ending != null) {

@@ -13,6 +13,7 @@ import org.springframework.cloud.client.ConditionalOnDiscoveryEnabled;
 import org.springframework.cloud.client.discovery.event.HeartbeatEvent;
 import org.springframework.cloud.client.serviceregistry.AutoServiceRegistration;
 import org.springframework.context.ApplicationEventPublisher;
+import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 
 /**
@@ -31,8 +32,8 @@ public final class GossipDiscoveryEventsAutoConfiguration {
     }
 
     @Bean
-    CatalogHeartbeat gossipCatalogHeartbeat(ServiceCatalog catalog, Serf serf, ApplicationEventPublisher publisher) {
-        return new CatalogHeartbeat(catalog, serf::onMembersChanged, publisher);
+    CatalogHeartbeat gossipCatalogHeartbeat(ServiceCatalog catalog, Serf serf, ConfigurableApplicationContext context) {
+        return new CatalogHeartbeat(catalog, serf::onMembersChanged, context);
     }
 
     @Bean

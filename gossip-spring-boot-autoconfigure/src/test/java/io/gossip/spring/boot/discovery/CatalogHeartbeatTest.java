@@ -12,9 +12,13 @@ import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.springframework.cloud.client.discovery.event.HeartbeatEvent;
+import org.springframework.cloud.client.discovery.event.InstanceRegisteredEvent;
+import org.springframework.context.support.GenericApplicationContext;
 
 class CatalogHeartbeatTest {
 
@@ -28,20 +32,30 @@ class CatalogHeartbeatTest {
     private final List<Runnable> subscribers = new CopyOnWriteArrayList<>();
 
     private volatile List<Member> members = List.of();
+    private final ServiceCatalog catalog = new ServiceCatalog(this::look);
+    private final GenericApplicationContext context = new GenericApplicationContext();
     private final CatalogHeartbeat heartbeat = new CatalogHeartbeat(
-            new ServiceCatalog(this::look),
+            catalog,
             subscriber -> {
                 subscribers.add(subscriber);
                 return () -> subscribers.remove(subscriber);
             },
-            event -> {
+            context);
+
+    @BeforeEach
+    void listen() {
+        context.refresh();
+        context.addApplicationListener(event -> {
+            if (event instanceof HeartbeatEvent beat) {
                 hangs.acquireUninterruptibly();
                 hangs.release();
-                beats.add(((HeartbeatEvent) event).getValue());
+                beats.add(beat.getValue());
                 if (beats.size() == 1) {
                     throw new IllegalStateException("a listener that fails, on purpose");
                 }
-            });
+            }
+        });
+    }
 
     @AfterEach
     void destroy() {
@@ -83,6 +97,43 @@ class CatalogHeartbeatTest {
         hangs.release();
         await().untilAsserted(() -> assertThat(beats).containsExactly(1L, 2L));
         assertThat(looks.availablePermits()).isOne();
+    }
+
+    @Test
+    void announcesAChangeThatAListenerHasSeenAndThatWasUndone() throws Exception {
+        members = List.of(billing);
+        hangs.acquire();
+        heartbeat.start();
+        await().until(hangs::hasQueuedThreads);
+
+        members = List.of();
+        assertThat(catalog.services()).as("what the slow listener reads").isEmpty();
+        members = List.of(billing);
+        subscribers.forEach(Runnable::run);
+        hangs.release();
+
+        await().untilAsserted(() -> assertThat(beats).containsExactly(1L, 2L));
+    }
+
+    /** As Spring Boot Admin does: it removes what it has not found, and so also what a heartbeat has added since. */
+    @Test
+    void correctsAListenerThatReadTheServicesWhileTheApplicationRegistered() {
+        AtomicReference<List<String>> copy = new AtomicReference<>();
+        beats.add(0L); // so that no listener fails
+        context.addApplicationListener(event -> {
+            List<String> read = catalog.services();
+            if (event instanceof InstanceRegisteredEvent) {
+                members = List.of(billing);
+                subscribers.forEach(Runnable::run);
+                await().until(() -> List.of("billing").equals(copy.get()));
+            }
+            copy.set(read);
+        });
+        heartbeat.start();
+
+        context.publishEvent(new InstanceRegisteredEvent<>(this, "billing"));
+
+        await().untilAsserted(() -> assertThat(copy).hasValue(List.of("billing")));
     }
 
     @Test

@@ -119,11 +119,11 @@ class GossipDiscoveryAutoConfigurationTest {
     }
 
     @Test
-    void publishesOneHeartbeatForTheApplicationsOwnService() {
+    void publishesAHeartbeatForTheApplicationsOwnService() {
         runner.withBean(Beats.class)
                 .withPropertyValues("spring.application.name=billing", "gossip.registration.port=8080")
                 .run(context -> await().untilAsserted(() ->
-                        assertThat(context.getBean(Beats.class).values).containsExactly(1L)));
+                        assertThat(context.getBean(Beats.class).values).startsWith(1L)));
     }
 
     @Test
