@@ -43,8 +43,8 @@ import org.springframework.core.metrics.StartupStep;
 /**
  * Runs a gossip node for as long as the application runs.
  *
- * <p>The node joins the cluster when its bean is created, so it usually knows the other members before the application
- * serves requests. If the JVM exits or takes a checkpoint on refresh, {@link NodeConnection} connects the node later.
+ * <p>The node joins the cluster when its bean is created, and look-ups of services wait for that for a moment.
+ * If the JVM exits or takes a checkpoint on refresh, {@link NodeConnection} connects the node later.
  * The node offers a service only once the application accepts traffic (package {@code registry}), and leaves before the
  * web server stops ({@link GossipNodeLifecycle}).
  */

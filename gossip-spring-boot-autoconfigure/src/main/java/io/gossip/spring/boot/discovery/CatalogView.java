@@ -10,6 +10,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.cloud.client.ServiceInstance;
@@ -35,6 +38,7 @@ public final class CatalogView {
             Map<String, List<ServiceInstance>> byLowerCase) {}
 
     private final ServiceCatalog catalog;
+    private final Supplier<CompletableFuture<?>> firstJoin;
     private final LogLimiter complaints = new LogLimiter(System::nanoTime, Duration.ofMinutes(10), 100);
     private volatile Converted converted = new Converted(Catalog.EMPTY, List.of(), Map.of(), Map.of());
 
@@ -44,7 +48,33 @@ public final class CatalogView {
      * @param catalog the services of the cluster
      */
     public CatalogView(ServiceCatalog catalog) {
+        this(catalog, () -> CompletableFuture.completedFuture(null));
+    }
+
+    /** @param firstJoin completes soon, when the catalog is no longer empty merely because the node has just started */
+    CatalogView(ServiceCatalog catalog, Supplier<CompletableFuture<?>> firstJoin) {
         this.catalog = catalog;
+        this.firstJoin = firstJoin;
+    }
+
+    /** Whether the node's first join is under way, so that services may be missing. */
+    boolean isJoining() {
+        return !firstJoin.get().isDone();
+    }
+
+    /** Waits for the end of the node's first join, unless this thread must not block. */
+    void awaitJoin() {
+        CompletableFuture<?> join = firstJoin.get();
+        if (join.isDone() || NonBlockingThreads.includeCurrent()) {
+            return;
+        }
+        try {
+            join.get();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        } catch (ExecutionException e) {
+            throw new IllegalStateException(e.getCause());
+        }
     }
 
     /**

@@ -7,7 +7,7 @@ import org.springframework.cloud.client.discovery.DiscoveryClient;
 
 /**
  * Lists the services of the members that are alive, from memory and without network calls. The returned lists stay the
- * same objects until a service changes.
+ * same objects until a service changes. Right after the start, a look-up may wait a few seconds for the first join.
  *
  * <p>If no service has exactly the given name, case is ignored.
  */
@@ -35,11 +35,15 @@ public final class GossipDiscoveryClient implements DiscoveryClient {
 
     @Override
     public List<ServiceInstance> getInstances(String serviceId) {
+        if (view.instances(serviceId).isEmpty()) {
+            view.awaitJoin();
+        }
         return view.instances(serviceId);
     }
 
     @Override
     public List<String> getServices() {
+        view.awaitJoin();
         return view.services();
     }
 

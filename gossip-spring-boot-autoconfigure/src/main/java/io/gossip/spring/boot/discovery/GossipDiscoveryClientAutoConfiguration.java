@@ -3,6 +3,7 @@ package io.gossip.spring.boot.discovery;
 import io.gossip.GossipNode;
 import io.gossip.serf.Serf;
 import io.gossip.spring.boot.GossipAutoConfiguration;
+import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
@@ -38,19 +39,20 @@ public final class GossipDiscoveryClientAutoConfiguration {
 
     /**
      * Replaces Spring Cloud's composite client, whose bean definition is unconditional. Subclasses belong to the
-     * application and are kept.
+     * application and are kept. Runs before the initialization, because spies and proxies wrap the bean after it.
      */
     @Bean
     static BeanPostProcessor gossipUnionDiscoveryClient(
-            ObjectProvider<CatalogView> members, ObjectProvider<Serf> serf) {
+            ObjectProvider<CatalogView> members, ObjectProvider<Serf> serf, BeanFactory beans) {
         return new BeanPostProcessor() {
             @Override
-            public Object postProcessAfterInitialization(Object bean, String name) {
+            public Object postProcessBeforeInitialization(Object bean, String name) {
                 return bean.getClass() == CompositeDiscoveryClient.class
                         ? new UnionDiscoveryClient(
                                 members.getObject(),
                                 serf.getObject()::members,
-                                ((CompositeDiscoveryClient) bean).getDiscoveryClients())
+                                ((CompositeDiscoveryClient) bean).getDiscoveryClients(),
+                                !InjectedClients.isTest(beans))
                         : bean;
             }
         };

@@ -4,6 +4,7 @@ import io.gossip.GossipNode;
 import io.gossip.discovery.ServiceCatalog;
 import io.gossip.serf.Serf;
 import io.gossip.spring.boot.GossipAutoConfiguration;
+import java.time.Duration;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
@@ -25,10 +26,13 @@ import org.springframework.context.annotation.Bean;
 @ConditionalOnBean(GossipNode.class)
 public final class GossipDiscoveryEventsAutoConfiguration {
 
+    /** Look-ups wait for the first join until the node has run for this long. */
+    private static final Duration FIRST_JOIN_LIMIT = Duration.ofSeconds(5);
+
     @Bean
     @ConditionalOnMissingBean
-    CatalogView gossipCatalogView(ServiceCatalog catalog) {
-        return new CatalogView(catalog);
+    CatalogView gossipCatalogView(ServiceCatalog catalog, GossipNode node) {
+        return new CatalogView(catalog, () -> node.firstJoin(FIRST_JOIN_LIMIT));
     }
 
     @Bean

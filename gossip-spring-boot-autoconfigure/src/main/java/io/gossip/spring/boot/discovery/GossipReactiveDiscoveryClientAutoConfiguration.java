@@ -3,6 +3,7 @@ package io.gossip.spring.boot.discovery;
 import io.gossip.GossipNode;
 import io.gossip.serf.Serf;
 import io.gossip.spring.boot.GossipAutoConfiguration;
+import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
@@ -41,19 +42,20 @@ public final class GossipReactiveDiscoveryClientAutoConfiguration {
 
     /**
      * Replaces Spring Cloud's composite client, whose bean definition is unconditional. Subclasses belong to the
-     * application and are kept.
+     * application and are kept. Runs before the initialization, because spies and proxies wrap the bean after it.
      */
     @Bean
     static BeanPostProcessor gossipUnionReactiveDiscoveryClient(
-            ObjectProvider<CatalogView> members, ObjectProvider<Serf> serf) {
+            ObjectProvider<CatalogView> members, ObjectProvider<Serf> serf, BeanFactory beans) {
         return new BeanPostProcessor() {
             @Override
-            public Object postProcessAfterInitialization(Object bean, String name) {
+            public Object postProcessBeforeInitialization(Object bean, String name) {
                 return bean.getClass() == ReactiveCompositeDiscoveryClient.class
                         ? new UnionReactiveDiscoveryClient(
                                 members.getObject(),
                                 serf.getObject()::members,
-                                ((ReactiveCompositeDiscoveryClient) bean).getDiscoveryClients())
+                                ((ReactiveCompositeDiscoveryClient) bean).getDiscoveryClients(),
+                                !InjectedClients.isTest(beans))
                         : bean;
             }
         };

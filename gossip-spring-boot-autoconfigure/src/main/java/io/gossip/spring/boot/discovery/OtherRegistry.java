@@ -10,6 +10,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.IntSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -17,10 +18,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.cloud.client.ServiceInstance;
 import org.springframework.cloud.client.discovery.DiscoveryClient;
+import org.springframework.core.Ordered;
 
 /**
  * Another registry beside the gossip cluster, such as Eureka or Consul. Its answers are cached
- * ({@link BackgroundAnswer}), because Consul's client makes an HTTP call for each lookup.
+ * ({@link BackgroundAnswer}), because Consul's client makes an HTTP call for each lookup. In Spring tests they are
+ * not, because the next test may give a mock another answer.
  */
 final class OtherRegistry {
 
@@ -37,7 +40,9 @@ final class OtherRegistry {
     record Listed(ServiceInstance instance, Set<Endpoint> endpoints) {}
 
     private final DiscoveryClient client;
+    private final IntSupplier order;
     private final boolean inMemory;
+    private final boolean cached;
     private final Executor executor;
     private final LongSupplier nanoTime;
     private final Map<String, BackgroundAnswer<List<Listed>>> instances = new ConcurrentHashMap<>();
@@ -50,18 +55,32 @@ final class OtherRegistry {
      * @param client the registry's client
      * @param inMemory whether the registry is configuration of this application, so that each lookup can first check
      *     whether it knows the service
+     * @param cached whether to keep its answers
      */
-    OtherRegistry(DiscoveryClient client, boolean inMemory) {
-        this(client, inMemory, threads(), System::nanoTime);
+    OtherRegistry(DiscoveryClient client, boolean inMemory, boolean cached) {
+        this(client, client::getOrder, inMemory, cached, threads(), System::nanoTime);
     }
 
-    OtherRegistry(DiscoveryClient client, boolean inMemory, Executor executor, LongSupplier nanoTime) {
+    OtherRegistry(
+            DiscoveryClient client,
+            IntSupplier order,
+            boolean inMemory,
+            boolean cached,
+            Executor executor,
+            LongSupplier nanoTime) {
         this.client = client;
+        this.order = order;
         this.inMemory = inMemory;
+        this.cached = cached;
         this.executor = executor;
         this.nanoTime = nanoTime;
         this.services = new BackgroundAnswer<>(
                 () -> watched(() -> List.copyOf(client.getServices())), List.of(), executor, nanoTime);
+    }
+
+    /** A client that a test has put in place. It precedes the cluster, and its answers are used as they are. */
+    static OtherRegistry ofTest(DiscoveryClient client) {
+        return new OtherRegistry(client, () -> Ordered.HIGHEST_PRECEDENCE, false, false, threads(), System::nanoTime);
     }
 
     private static Executor threads() {
@@ -77,7 +96,7 @@ final class OtherRegistry {
     }
 
     int order() {
-        return client.getOrder();
+        return order.getAsInt();
     }
 
     /** The instances of a service; null if the caller should wait for them, but this thread may not block. */
@@ -86,6 +105,9 @@ final class OtherRegistry {
         if (inMemory && client.getInstances(service).isEmpty()) {
             return List.of();
         }
+        if (!cached) {
+            return mayWait ? uncached(() -> list(service)) : null;
+        }
         BackgroundAnswer<List<Listed>> answer = instances.get(service);
         if (answer == null) {
             answer = instances.computeIfAbsent(
@@ -93,6 +115,14 @@ final class OtherRegistry {
                     name -> new BackgroundAnswer<>(() -> watched(() -> list(name)), List.of(), executor, nanoTime));
         }
         return answer.get(patience, mayWait);
+    }
+
+    private <T> List<T> uncached(Supplier<List<T>> question) {
+        try {
+            return watched(question);
+        } catch (RuntimeException logged) {
+            return List.of();
+        }
     }
 
     /** Logs the first failure, and the recovery. */
@@ -120,6 +150,9 @@ final class OtherRegistry {
     }
 
     List<String> services(Duration patience) {
+        if (!cached) {
+            return uncached(client::getServices);
+        }
         List<String> names = inMemory ? client.getServices() : services.get(patience, true);
         return names != null ? names : List.of();
     }

@@ -14,6 +14,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.springframework.cloud.client.ServiceInstance;
 import org.springframework.cloud.client.discovery.DiscoveryClient;
+import org.springframework.context.ApplicationContext;
 
 /**
  * Combines all registries of an application: the gossip cluster and any other discovery clients. Their
@@ -32,6 +33,8 @@ import org.springframework.cloud.client.discovery.DiscoveryClient;
  * that only the other registries have is added, because zones and hints may still be configured there. An instance that
  * its member {@linkplain WithdrawnEndpoints no longer offers} is left out although other registries list it. If no
  * other instance is left, it is used after all: the cluster may be wrong, and a failed call is no worse than none.
+ *
+ * <p>Right after the start, a look-up that would find nothing, or only a fallback, waits for the node's first join.
  */
 public final class Registries {
 
@@ -75,7 +78,17 @@ public final class Registries {
     }
 
     /**
-     * The instances of a service. Waits for another registry if that has no recent answer.
+     * The registries that balanced calls use: those behind the discovery client that the application injects.
+     *
+     * @param context a context with a gossip node, or one of its children
+     * @return the cluster and all other registries
+     */
+    public static Registries of(ApplicationContext context) {
+        return InjectedClients.registries(context);
+    }
+
+    /**
+     * The instances of a service. Waits for another registry if that has no recent answer, and for the first join.
      *
      * @param service name of the service
      * @return unmodifiable
@@ -89,7 +102,7 @@ public final class Registries {
      * The instances of a service, for threads that must not block.
      *
      * @param service name of the service
-     * @return unmodifiable; null if {@link #instances} would wait for another registry
+     * @return unmodifiable; null if {@link #instances} would wait
      */
     public @Nullable List<ServiceInstance> instancesNow(String service) {
         return find(service, false);
@@ -103,6 +116,9 @@ public final class Registries {
             found = unite(own, service, patience, mayWait);
         }
         if (found != null && found.isEmpty()) {
+            found = afterJoin(service, mayWait);
+        }
+        if (found != null && found.isEmpty()) {
             found = first(after, service, patience, mayWait);
         }
         if (found != null && found.isEmpty()) {
@@ -110,6 +126,16 @@ public final class Registries {
             List.of(before, beside, after).forEach(others -> others.forEach(other -> other.forget(service)));
         }
         return found;
+    }
+
+    /** Reads the cluster again even if the join has ended, because it may have ended during this look-up. */
+    private @Nullable List<ServiceInstance> afterJoin(String service, boolean mayWait) {
+        if (mayWait) {
+            members.awaitJoin();
+        } else if (members.isJoining()) {
+            return null;
+        }
+        return members.instances(service);
     }
 
     private static @Nullable List<ServiceInstance> first(
@@ -193,6 +219,7 @@ public final class Registries {
      * @return unmodifiable
      */
     public List<String> services() {
+        members.awaitJoin();
         List<String> own = members.services();
         Duration patience = own.isEmpty() ? WITHOUT_INSTANCES : WITH_INSTANCES;
         Set<String> known = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);

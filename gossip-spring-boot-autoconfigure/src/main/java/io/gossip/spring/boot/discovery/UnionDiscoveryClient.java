@@ -13,20 +13,32 @@ import org.springframework.cloud.client.discovery.simple.SimpleDiscoveryClient;
 /**
  * The {@link DiscoveryClient} that applications inject. It combines all {@link Registries}, while Spring Cloud's
  * composite client uses the first one that knows a service.
+ *
+ * <p>Not final, because Spring and Mockito may wrap the bean in a subclass.
  */
-public final class UnionDiscoveryClient extends CompositeDiscoveryClient {
+public class UnionDiscoveryClient extends CompositeDiscoveryClient {
 
     private final Registries registries;
 
-    UnionDiscoveryClient(CatalogView members, Supplier<List<Member>> everyMember, List<DiscoveryClient> clients) {
+    /** Another object in a spy, which copies the fields, and null in a proxy. */
+    private final Object original = this;
+
+    UnionDiscoveryClient(
+            CatalogView members, Supplier<List<Member>> everyMember, List<DiscoveryClient> clients, boolean cached) {
         super(clients);
         this.registries = new Registries(
                 members,
                 everyMember,
                 clients.stream()
                         .filter(client -> !(client instanceof GossipDiscoveryClient))
-                        .map(client -> new OtherRegistry(client, client instanceof SimpleDiscoveryClient))
+                        .map(client -> new OtherRegistry(client, client instanceof SimpleDiscoveryClient, cached))
                         .toList());
+    }
+
+    /** Whether the client is of this class, and neither a spy nor a proxy, which must see the calls. */
+    @SuppressWarnings("ReferenceEquality") // see the field
+    static boolean isPlain(@Nullable DiscoveryClient client) {
+        return client instanceof UnionDiscoveryClient union && union.original == union;
     }
 
     /**
@@ -39,11 +51,11 @@ public final class UnionDiscoveryClient extends CompositeDiscoveryClient {
      */
     public static Registries registries(
             @Nullable DiscoveryClient client, CatalogView members, Supplier<List<Member>> everyMember) {
-        if (client instanceof UnionDiscoveryClient union) {
+        if (client instanceof UnionDiscoveryClient union && isPlain(union)) {
             return union.registries;
         }
         return new Registries(
-                members, everyMember, client == null ? List.of() : List.of(new OtherRegistry(client, false)));
+                members, everyMember, client == null ? List.of() : List.of(new OtherRegistry(client, false, true)));
     }
 
     /** Returns a new list, because applications may sort or shuffle it, as other registries' clients allow. */

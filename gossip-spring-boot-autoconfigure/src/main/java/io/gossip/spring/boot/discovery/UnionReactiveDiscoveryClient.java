@@ -16,13 +16,21 @@ import reactor.core.scheduler.Schedulers;
 /**
  * The {@link ReactiveDiscoveryClient} that applications inject. It combines all {@link Registries}, while Spring
  * Cloud's composite client uses the fastest one that knows a service.
+ *
+ * <p>Not final, because Spring and Mockito may wrap the bean in a subclass.
  */
-public final class UnionReactiveDiscoveryClient extends ReactiveCompositeDiscoveryClient {
+public class UnionReactiveDiscoveryClient extends ReactiveCompositeDiscoveryClient {
 
     private final Registries registries;
 
+    /** Another object in a spy, which copies the fields, and null in a proxy. */
+    private final Object original = this;
+
     UnionReactiveDiscoveryClient(
-            CatalogView members, Supplier<List<Member>> everyMember, List<ReactiveDiscoveryClient> clients) {
+            CatalogView members,
+            Supplier<List<Member>> everyMember,
+            List<ReactiveDiscoveryClient> clients,
+            boolean cached) {
         super(clients);
         this.registries = new Registries(
                 members,
@@ -30,8 +38,14 @@ public final class UnionReactiveDiscoveryClient extends ReactiveCompositeDiscove
                 clients.stream()
                         .filter(client -> !(client instanceof GossipReactiveDiscoveryClient))
                         .map(client -> new OtherRegistry(
-                                new Blocking(client), client instanceof SimpleReactiveDiscoveryClient))
+                                new Blocking(client), client instanceof SimpleReactiveDiscoveryClient, cached))
                         .toList());
+    }
+
+    /** Whether the client is of this class, and neither a spy nor a proxy, which must see the calls. */
+    @SuppressWarnings("ReferenceEquality") // see the field
+    static boolean isPlain(@Nullable ReactiveDiscoveryClient client) {
+        return client instanceof UnionReactiveDiscoveryClient union && union.original == union;
     }
 
     /**
@@ -45,7 +59,7 @@ public final class UnionReactiveDiscoveryClient extends ReactiveCompositeDiscove
      */
     public static Registries registries(
             @Nullable ReactiveDiscoveryClient client, CatalogView members, Supplier<List<Member>> everyMember) {
-        return client instanceof UnionReactiveDiscoveryClient union
+        return client instanceof UnionReactiveDiscoveryClient union && isPlain(union)
                 ? union.registries
                 : UnionDiscoveryClient.registries(client == null ? null : new Blocking(client), members, everyMember);
     }
@@ -63,8 +77,8 @@ public final class UnionReactiveDiscoveryClient extends ReactiveCompositeDiscove
     }
 
     /**
-     * The instances of a service, as one list for each subscriber. Never blocks the subscriber: if another registry has
-     * to be waited for, a thread that may block does so.
+     * The instances of a service, as one list for each subscriber. Never blocks the subscriber: if there is something
+     * to wait for, a thread that may block does so.
      *
      * @param registries the registries
      * @param serviceId name of the service
@@ -81,8 +95,8 @@ public final class UnionReactiveDiscoveryClient extends ReactiveCompositeDiscove
         });
     }
 
-    /** Blocks, which is safe because {@link OtherRegistry} has its own threads. */
-    private record Blocking(ReactiveDiscoveryClient client) implements DiscoveryClient {
+    /** Blocks, which is safe because {@link OtherRegistry} asks only on threads that may block. */
+    record Blocking(ReactiveDiscoveryClient client) implements DiscoveryClient {
 
         @Override
         public String description() {

@@ -3,8 +3,6 @@ package io.gossip.spring.boot.loadbalancer;
 import io.gossip.serf.Serf;
 import io.gossip.spring.boot.discovery.CatalogView;
 import io.gossip.spring.boot.discovery.Registries;
-import io.gossip.spring.boot.discovery.UnionDiscoveryClient;
-import io.gossip.spring.boot.discovery.UnionReactiveDiscoveryClient;
 import io.gossip.spring.boot.loadbalancer.internal.Ranking;
 import org.springframework.beans.factory.BeanFactoryUtils;
 import org.springframework.beans.factory.ListableBeanFactory;
@@ -49,9 +47,7 @@ public class GossipLoadBalancerClientConfiguration {
             ObjectProvider<ReactiveDiscoveryClient> reactive,
             Ranking ranking) {
         Environment environment = context.getEnvironment();
-        Registries registries = environment.getProperty("spring.cloud.discovery.blocking.enabled", Boolean.class, true)
-                ? UnionDiscoveryClient.registries(blocking.getIfAvailable(), members, serf::members)
-                : UnionReactiveDiscoveryClient.registries(reactive.getIfAvailable(), members, serf::members);
+        Registries registries = Registries.of(context);
         // Each filter selects from the result of the previous one. A hint is an explicit request, a zone only a
         // preference.
         return ServiceInstanceListSupplier.builder()

@@ -9,13 +9,16 @@ import io.gossip.serf.MemberStatus;
 import io.gossip.serf.Serf;
 import io.gossip.spring.boot.GossipAutoConfiguration;
 import io.gossip.spring.boot.registry.GossipServiceRegistryAutoConfiguration;
+import io.gossip.transport.AddressLookup;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.beans.factory.annotation.Qualifier;
 import org.springframework.boot.LazyInitializationBeanFactoryPostProcessor;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.health.contributor.Status;
@@ -23,6 +26,7 @@ import org.springframework.boot.test.context.FilteredClassLoader;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.cloud.client.CommonsClientAutoConfiguration;
 import org.springframework.cloud.client.ReactiveCommonsClientAutoConfiguration;
+import org.springframework.cloud.client.ServiceInstance;
 import org.springframework.cloud.client.discovery.DiscoveryClient;
 import org.springframework.cloud.client.discovery.ReactiveDiscoveryClient;
 import org.springframework.cloud.client.discovery.composite.CompositeDiscoveryClient;
@@ -148,6 +152,36 @@ class GossipDiscoveryAutoConfigurationTest {
             await().until(() -> serf.member("other").orElseThrow().status() == MemberStatus.LEFT);
             assertThat(beats.values).as("no event at the end of the leave").containsExactly(1L, 2L);
         });
+    }
+
+    @Test
+    void aBeanFindsAServiceWhileItIsCreatedAlthoughTheSeedIsSlow() {
+        try (GossipNode seed = Gossip.builder()
+                .bind("127.0.0.1", 0)
+                .tags(Map.of("service", "prices", "port", "8080"))
+                .start()) {
+            CompletableFuture<Void> resolves = new CompletableFuture<>();
+            runner.withPropertyValues(
+                            "gossip.seeds=localhost:" + seed.localAddress().getPort())
+                    .withBean(AddressLookup.class, () -> (host, port) -> {
+                        resolves.join();
+                        return AddressLookup.byName("127.0.0.1", port);
+                    })
+                    .withBean("resolves", CompletableFuture.class, () -> resolves)
+                    .withBean(Prices.class)
+                    .run(context ->
+                            assertThat(context.getBean(Prices.class).found).hasSize(1));
+        }
+    }
+
+    static class Prices {
+        final List<ServiceInstance> found;
+
+        Prices(ReactiveDiscoveryClient discovery, @Qualifier("resolves") CompletableFuture<?> seedResolves) {
+            var lookup = discovery.getInstances("prices").collectList().toFuture();
+            seedResolves.complete(null);
+            found = lookup.join();
+        }
     }
 
     @Test

@@ -130,7 +130,7 @@ class RegistriesTest {
                 new CatalogView(new ServiceCatalog(() -> members)),
                 () -> members,
                 Arrays.stream(others)
-                        .map(other -> new OtherRegistry(other, false, executor, () -> now))
+                        .map(other -> new OtherRegistry(other, other::getOrder, false, true, executor, () -> now))
                         .toList());
     }
 
