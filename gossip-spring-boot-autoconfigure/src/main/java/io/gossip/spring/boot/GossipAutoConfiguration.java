@@ -56,12 +56,12 @@ import org.springframework.core.metrics.StartupStep;
 public final class GossipAutoConfiguration {
 
     /**
-     * Accepts values with blanks or quotes around them. Static, or this bean would be created after the properties are
-     * bound.
+     * Accepts values with blanks or quotes around them, and metadata in environment variables. Static, or this bean
+     * would be created after the properties are bound.
      */
     @Bean
     static ConfigurationPropertiesBindHandlerAdvisor gossipLenientValues() {
-        return LenientValues::new;
+        return handler -> new LenientValues(new MetadataVariables(handler));
     }
 
     @Bean
@@ -208,7 +208,9 @@ public final class GossipAutoConfiguration {
                 node, properties.leaveTimeout(), properties.registration().drainDelay());
     }
 
+    // A child context must not disconnect the node of its parent when it closes.
     @Bean
+    @ConditionalOnMissingBean
     NodeConnection gossipNodeConnection(GossipNode node, GossipProperties properties) {
         return new NodeConnection(node, properties.leaveTimeout());
     }

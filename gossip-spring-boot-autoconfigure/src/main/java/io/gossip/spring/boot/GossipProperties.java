@@ -196,7 +196,9 @@ public record GossipProperties(
      */
     public static GossipProperties of(Binder binder) {
         return binder.bindOrCreate(
-                "gossip", Bindable.of(GossipProperties.class), new LenientValues(BindHandler.DEFAULT));
+                "gossip",
+                Bindable.of(GossipProperties.class),
+                new LenientValues(new MetadataVariables(BindHandler.DEFAULT)));
     }
 
     /** Whether the node has a key or a certificate. */

@@ -3,12 +3,13 @@ package io.gossip.spring.boot.registry;
 import io.gossip.spring.boot.GossipNodeLifecycle;
 import io.gossip.spring.boot.GossipProperties;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import org.jspecify.annotations.Nullable;
+import java.util.concurrent.ConcurrentHashMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.springframework.boot.context.properties.bind.Bindable;
+import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.cloud.client.discovery.event.InstancePreRegisteredEvent;
 import org.springframework.cloud.client.discovery.event.InstanceRegisteredEvent;
 import org.springframework.cloud.client.serviceregistry.AutoServiceRegistration;
@@ -24,7 +25,9 @@ import org.springframework.core.env.ConfigurableEnvironment;
  * registers before the runners have started, deregisters only after the web server has stopped accepting requests, and
  * never registers an application without a web server.
  *
- * <p>The web server may belong to a child of the context that runs the node.
+ * <p>The web server may belong to a child of the context that runs the node. The first application with a server
+ * gets the registration of that context. Each further child with a server and a service name of its own gets a
+ * registration from its own properties.
  */
 public final class GossipAutoServiceRegistration implements AutoServiceRegistration, SmartLifecycle {
 
@@ -37,8 +40,14 @@ public final class GossipAutoServiceRegistration implements AutoServiceRegistrat
     private final GossipNodeLifecycle nodeLifecycle;
     private final ApplicationContext context;
 
-    /** The context whose server is registered, or null. */
-    private volatile @Nullable ApplicationContext served;
+    /** The contexts whose servers are registered. */
+    private final Map<ApplicationContext, GossipRegistration> served = new ConcurrentHashMap<>();
+
+    /** The registrations of further children, whether they are registered yet or not. */
+    private final Map<ApplicationContext, GossipRegistration> further = new ConcurrentHashMap<>();
+
+    /** Whether {@link #registration} has the name of an application that was registered. */
+    private volatile boolean taken;
 
     private volatile boolean running;
     private boolean announced;
@@ -65,56 +74,101 @@ public final class GossipAutoServiceRegistration implements AutoServiceRegistrat
     @Override
     public void start() {
         running = true;
-        if (registry.acceptsTraffic()) {
-            ApplicationContext before = served;
-            register(before != null ? before : context);
+        if (!served.isEmpty()) {
+            served.keySet().forEach(this::register);
+        } else if (registry.acceptsTraffic()) {
+            register(context);
         }
     }
 
-    /** Called when an application accepts traffic. Registers it, unless another one is registered. */
+    /** Called when an application accepts traffic. Registers it, unless it is registered. */
     void accepts(ApplicationContext application) {
-        if (running && served == null) {
+        if (running && !served.containsKey(application)) {
             register(application);
         }
     }
 
-    /** Whether the server of the given context is registered. */
-    boolean serves(Object application) {
-        return application == served;
+    /** Records whether a child context accepts traffic. Takes effect when the registry is refreshed. */
+    void ready(ApplicationContext child, boolean accepts) {
+        GossipRegistration own = served.get(child);
+        if (own != null) {
+            own.ready(accepts);
+        }
+    }
+
+    /** Whether applications are registered and all of them refuse traffic. */
+    boolean allRefuse() {
+        return !served.isEmpty() && served.values().stream().noneMatch(GossipRegistration::isReady);
     }
 
     /** Deregisters the application because its child context is closing. Another one may be registered afterwards. */
-    void closed() {
-        registry.deregister(registration);
-        served = null;
+    void closed(ApplicationContext child) {
+        further.remove(child);
+        GossipRegistration own = served.remove(child);
+        if (own != null) {
+            registry.deregister(own);
+            own.ready(true);
+        }
+    }
+
+    /** The registration of an application, or the first one if the application offers no service of its own. */
+    GossipRegistration registrationOf(ApplicationContext application) {
+        GossipRegistration known = served.getOrDefault(application, further.get(application));
+        if (known != null) {
+            return known;
+        }
+        if (!taken || application == context || !WebEndpoints.hasOwnServer(application)) {
+            return registration;
+        }
+        GossipProperties.Registration settings = settingsOf(application);
+        GossipRegistration own = GossipRegistration.of(registration.node(), settings, application.getEnvironment());
+        return !settings.enabled() || own.getServiceId().equalsIgnoreCase(registration.getServiceId())
+                ? registration
+                : further.computeIfAbsent(application, child -> own);
+    }
+
+    private static GossipProperties.Registration settingsOf(ApplicationContext child) {
+        return GossipProperties.of(Binder.get(child.getEnvironment())).registration();
     }
 
     private synchronized void register(ApplicationContext application) {
-        if (isComplete(application)) {
-            served = application;
-            context.publishEvent(new InstancePreRegisteredEvent(this, registration));
-            registry.register(registration);
+        GossipRegistration own = registrationOf(application);
+        List<GossipRegistration> others = served.entrySet().stream()
+                .filter(other -> other.getKey() != application)
+                .map(Map.Entry::getValue)
+                .toList();
+        // Callers of one service must not reach two different applications.
+        if (others.stream().anyMatch(other -> other.getServiceId().equalsIgnoreCase(own.getServiceId()))) {
+            return;
+        }
+        if (isComplete(application, own, others)) {
+            served.put(application, own);
+            taken = true;
+            context.publishEvent(new InstancePreRegisteredEvent(this, own));
+            registry.register(own);
         } else if (announced) {
             return;
         }
         announced = true;
         // Also published without a service: discovery works, and Spring Cloud's health indicator waits for this event.
-        context.publishEvent(new InstanceRegisteredEvent<>(this, registration));
+        context.publishEvent(new InstanceRegisteredEvent<>(this, own));
     }
 
     /**
-     * Completes the registration with the data of the running server. Returns false if there is no service to offer.
+     * Completes a registration with the data of the running server. Returns false if there is no service to offer.
+     *
+     * @param others the registrations of the other applications
      */
-    private boolean isComplete(ApplicationContext application) {
+    private boolean isComplete(
+            ApplicationContext application, GossipRegistration own, List<GossipRegistration> others) {
         WebEndpoints web = WebEndpoints.of(application);
+        GossipProperties.Registration settings =
+                further.containsKey(application) ? settingsOf(application) : properties;
         // A child context may have its own application name.
-        String service =
-                properties.serviceName() == null && registration.getServiceId().equals(name(context))
-                        ? name(application)
-                        : registration.getServiceId();
-        int port = properties.port() != null
-                ? properties.port()
-                : web.port().orElse(web.isDeployed() ? 0 : registration.getPort());
+        String service = settings.serviceName() == null && own.getServiceId().equals(name(context))
+                ? name(application)
+                : own.getServiceId();
+        int port = settings.port() != null ? settings.port() : web.port().orElse(web.isDeployed() ? 0 : own.getPort());
         if (service.isBlank()) {
             log.info(
                     "Offering no service: neither gossip.registration.service-name nor spring.application.name is set");
@@ -126,34 +180,37 @@ public final class GossipAutoServiceRegistration implements AutoServiceRegistrat
                     web.isDeployed() ? "the port of the servlet container is not known" : "there is no web server");
             return false;
         }
-        boolean secure = properties.secure() != null
-                ? properties.secure()
-                : web.isSecure() || (registration.isSecure() && !web.isDeployed());
-        PortPlaceholders placeholders =
-                new PortPlaceholders((ConfigurableEnvironment) application.getEnvironment(), port);
-        GossipProperties.Registration withPort = properties.with(
-                placeholders.read(
-                        "gossip.registration.instance-id", Bindable.of(String.class), registration.chosenId()),
-                Objects.requireNonNull(placeholders.read(
-                        "gossip.registration.metadata",
-                        Bindable.mapOf(String.class, String.class),
-                        properties.metadata())));
-        registration.serves(service, withPort.instanceId(), web.address(), port, secure);
-        Map<String, String> metadata = new HashMap<>();
+        if (others.stream().anyMatch(other -> other.getPort() == port)) {
+            log.warn("Not offering {}: another application of this process is offered at port {}", service, port);
+            return false;
+        }
+        boolean secure =
+                settings.secure() != null ? settings.secure() : web.isSecure() || (own.isSecure() && !web.isDeployed());
+        GossipProperties.Registration withPort = new PortPlaceholders(
+                        (ConfigurableEnvironment) application.getEnvironment(), port)
+                .fillIn(settings.with(own.chosenId(), settings.metadata()));
+        // Children may inherit the same id from their parent.
+        boolean idIsFree = others.stream().noneMatch(other -> Objects.equals(other.chosenId(), withPort.instanceId()));
+        own.serves(service, idIsFree ? withPort.instanceId() : null, web.address(), port, secure);
+        // In the tags, the metadata of the first service holds for all others unless they have their own.
+        Map<String, String> metadata = new HashMap<>(WebEndpoints.managementDefaults(own));
+        metadata.keySet()
+                .removeIf(key ->
+                        others.stream().noneMatch(other -> other.getMetadata().containsKey(key)));
         if (registerManagement) {
-            metadata.putAll(web.managementMetadata(secure, registration.nodeAddress()));
+            metadata.putAll(web.managementMetadata(secure, own.nodeAddress()));
         }
         metadata.putAll(withPort.metadata());
-        registration.configure(metadata);
-        if (!registration.isReachable()) {
+        own.configure(metadata);
+        if (!own.isReachable()) {
             log.warn(
                     "Not offering {}: its server listens only on {}, which other machines cannot reach."
                             + " Change server.address, or set gossip.registration.host to the address of a proxy",
-                    registration,
+                    own,
                     web.address());
         }
         ServiceNames.warnIfNoHostName(service);
-        ServiceNames.warnIfNoHostName(service, registration.getHost());
+        ServiceNames.warnIfNoHostName(service, own.getHost());
         return true;
     }
 
@@ -166,6 +223,7 @@ public final class GossipAutoServiceRegistration implements AutoServiceRegistrat
         // If the node leaves, its services are withdrawn with it; see GossipNodeLifecycle.
         if (!nodeLifecycle.isClosing()) {
             registry.deregister(registration);
+            further.values().forEach(registry::deregister);
         }
         running = false;
     }

@@ -2,6 +2,7 @@ package io.gossip.spring.boot.registry;
 
 import io.gossip.GossipNode;
 import io.gossip.discovery.ServiceRegistration;
+import io.gossip.spring.boot.GossipProperties;
 import java.net.InetAddress;
 import java.net.NetworkInterface;
 import java.net.SocketException;
@@ -11,6 +12,7 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import org.jspecify.annotations.Nullable;
 import org.springframework.cloud.client.ServiceInstance;
 import org.springframework.cloud.client.serviceregistry.Registration;
+import org.springframework.core.env.Environment;
 
 /**
  * A service that this node offers or will offer. The port of a web server is known only after it has started.
@@ -40,6 +42,7 @@ public final class GossipRegistration implements Registration {
     private volatile int port;
     private volatile boolean secure;
     private volatile String status = GossipServiceRegistry.UP;
+    private volatile boolean ready = true;
 
     /**
      * Creates a registration for a service whose port is known.
@@ -67,6 +70,23 @@ public final class GossipRegistration implements Registration {
         this.host = host;
         this.secure = secure;
         configure(metadata);
+    }
+
+    /** The registration that the properties describe. Its port is not known yet. */
+    static GossipRegistration of(GossipNode node, GossipProperties.Registration settings, Environment environment) {
+        String serviceName = settings.serviceName() != null
+                ? settings.serviceName()
+                : environment.getProperty("spring.application.name", "");
+        boolean secure =
+                settings.secure() != null ? settings.secure() : new WebEndpoints(environment, "", null).isSecure();
+        GossipRegistration registration = new GossipRegistration(
+                node, serviceName, settings.instanceId(), settings.host(), secure, settings.metadata());
+        registration.status(GossipServiceRegistry.status(settings.initialStatus()));
+        return registration;
+    }
+
+    GossipNode node() {
+        return node;
     }
 
     /** Sets the values that are known once the server has started. */
@@ -109,6 +129,15 @@ public final class GossipRegistration implements Registration {
 
     void status(String wanted) {
         this.status = wanted;
+    }
+
+    /** False while the child context that runs the service refuses traffic. */
+    boolean isReady() {
+        return ready;
+    }
+
+    void ready(boolean accepts) {
+        this.ready = accepts;
     }
 
     /** Whether both describe the same instance, so that one replaces the other. */

@@ -203,7 +203,8 @@ public final class GossipServiceRegistry implements ServiceRegistry<GossipRegist
         List<GossipRegistration> reachable =
                 wanted.stream().filter(GossipRegistration::isReachable).toList();
         List<GossipRegistration> nowOffered = reachable.stream()
-                .filter(service -> acceptsTraffic && service.status().equals(UP))
+                .filter(service ->
+                        acceptsTraffic && service.isReady() && service.status().equals(UP))
                 .toList();
         self = serf.self();
         Offer offer = Offer.of(nowOffered, reachable, self);

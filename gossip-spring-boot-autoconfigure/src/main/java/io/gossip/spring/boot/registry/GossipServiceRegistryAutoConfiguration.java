@@ -13,6 +13,7 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
+import org.springframework.boot.autoconfigure.condition.SearchStrategy;
 import org.springframework.cloud.client.serviceregistry.AutoServiceRegistrationAutoConfiguration;
 import org.springframework.cloud.client.serviceregistry.AutoServiceRegistrationProperties;
 import org.springframework.cloud.client.serviceregistry.ServiceRegistry;
@@ -69,16 +70,7 @@ public final class GossipServiceRegistryAutoConfiguration {
         @Fallback
         @ConditionalOnMissingBean
         GossipRegistration gossipRegistration(GossipNode node, GossipProperties properties, Environment environment) {
-            GossipProperties.Registration settings = properties.registration();
-            String serviceName = settings.serviceName() != null
-                    ? settings.serviceName()
-                    : environment.getProperty("spring.application.name", "");
-            boolean secure =
-                    settings.secure() != null ? settings.secure() : new WebEndpoints(environment, "", null).isSecure();
-            GossipRegistration registration = new GossipRegistration(
-                    node, serviceName, settings.instanceId(), settings.host(), secure, settings.metadata());
-            registration.status(GossipServiceRegistry.status(settings.initialStatus()));
-            return registration;
+            return GossipRegistration.of(node, properties.registration(), environment);
         }
 
         @Bean
@@ -103,6 +95,22 @@ public final class GossipServiceRegistryAutoConfiguration {
                     cloudProperties.isRegisterManagement(),
                     nodeLifecycle,
                     context);
+        }
+
+        /**
+         * In a child context, the endpoints and beans that inject the registration get that of their own service. Spring
+         * reads nested classes first, so the condition can only find the bean of a parent.
+         */
+        @Configuration(proxyBeanMethods = false)
+        @ConditionalOnBean(GossipAutoServiceRegistration.class)
+        static class Child {
+
+            @Bean
+            @Fallback
+            @ConditionalOnMissingBean(search = SearchStrategy.CURRENT)
+            GossipRegistration gossipRegistration(GossipAutoServiceRegistration automatic, ApplicationContext context) {
+                return automatic.registrationOf(context);
+            }
         }
     }
 }

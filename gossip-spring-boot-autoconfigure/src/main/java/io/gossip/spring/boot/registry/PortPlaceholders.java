@@ -1,5 +1,6 @@
 package io.gossip.spring.boot.registry;
 
+import io.gossip.spring.boot.GossipProperties;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -43,16 +44,25 @@ final class PortPlaceholders {
     }
 
     /**
-     * Returns the value of a property with the port filled in. A value without the port is not read again, because it
-     * may be random.
+     * Returns the instance id and the metadata with the port filled in. A value without the port is not read again,
+     * because it may be random.
      */
-    <T> @Nullable T read(String property, Bindable<T> type, @Nullable T before) {
+    GossipProperties.Registration fillIn(GossipProperties.Registration before) {
+        return before.with(
+                read("instance-id", Bindable.of(String.class), before).instanceId(),
+                read("metadata", Bindable.mapOf(String.class, String.class), before)
+                        .metadata());
+    }
+
+    private GossipProperties.Registration read(
+            String property, Bindable<?> type, GossipProperties.Registration before) {
         Port known = new Port(port);
         List<PropertySource<?>> sources = new ArrayList<>(List.of(known));
         environment.getPropertySources().forEach(sources::add);
         Binder binder = new Binder(
                 ConfigurationPropertySources.get(environment), new PropertySourcesPlaceholdersResolver(sources));
-        T now = binder.bind(property, type).orElse(before);
-        return known.asked ? now : before;
+        return binder.bind("gossip.registration." + property, type).isBound() && known.asked
+                ? GossipProperties.of(binder).registration()
+                : before;
     }
 }

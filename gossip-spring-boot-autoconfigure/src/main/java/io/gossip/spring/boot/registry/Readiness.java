@@ -15,8 +15,8 @@ import org.springframework.context.event.EventListener;
  * first time.
  *
  * <p>Spring Boot publishes this state: accepting after the last runner, refusing when the context closes, and any
- * change that the application makes in between. Events of child contexts are received as well; they count if the web
- * server of that context is registered.
+ * change that the application makes in between. Events of child contexts are received as well; each counts for the
+ * service of its own context. Services that are registered in code are withdrawn if all applications refuse traffic.
  */
 final class Readiness {
 
@@ -27,7 +27,20 @@ final class Readiness {
     private final ApplicationContext context;
     private final GossipServiceRegistry registry;
     private final ObjectProvider<GossipAutoServiceRegistration> registration;
-    private volatile @Nullable AvailabilityChangeEvent<ReadinessState> latest;
+
+    /** The state of the context that has the registry; the beans of its children share it. */
+    private final Shared shared;
+
+    private static final class Shared {
+        private final ApplicationContext owner;
+        private volatile boolean ownerAccepts;
+        private volatile @Nullable AvailabilityChangeEvent<ReadinessState> latest;
+
+        Shared(ApplicationContext owner, boolean ownerAccepts) {
+            this.owner = owner;
+            this.ownerAccepts = ownerAccepts;
+        }
+    }
 
     Readiness(
             ApplicationContext context,
@@ -36,6 +49,12 @@ final class Readiness {
         this.context = context;
         this.registry = registry;
         this.registration = registration;
+        ApplicationContext parent = context.getParent();
+        Readiness above =
+                parent == null ? null : parent.getBeanProvider(Readiness.class).getIfAvailable();
+        this.shared = above != null && above.registry.equals(registry)
+                ? above.shared
+                : new Shared(context, registry.acceptsTraffic());
     }
 
     /**
@@ -47,7 +66,10 @@ final class Readiness {
 
     @EventListener
     void changed(AvailabilityChangeEvent<ReadinessState> event) {
-        latest = event;
+        if (shared.latest == event) {
+            return; // the bean of a child context has handled it, and knows better whose it is
+        }
+        shared.latest = event;
         ApplicationContext application = event.getSource() instanceof ApplicationContext source ? source : context;
         boolean accepts = event.getState() == ReadinessState.ACCEPTING_TRAFFIC;
         if (!accepts || WebEndpoints.of(application).isStarted()) {
@@ -65,7 +87,7 @@ final class Readiness {
      */
     private void applyWhenStarted(ApplicationContext application, AvailabilityChangeEvent<ReadinessState> event) {
         try {
-            while (latest == event) {
+            while (shared.latest == event) {
                 if (WebEndpoints.of(application).isStarted()) {
                     apply(application, true);
                     return;
@@ -81,22 +103,32 @@ final class Readiness {
 
     private void apply(ApplicationContext application, boolean accepts) {
         GossipAutoServiceRegistration automatic = registration.getIfAvailable();
-        if (application == context || (automatic != null && automatic.serves(application))) {
-            registry.acceptsTraffic(accepts);
+        if (application == shared.owner) {
+            shared.ownerAccepts = accepts;
+        } else if (automatic != null) {
+            automatic.ready(application, accepts);
         }
+        tellRegistry(automatic);
         if (accepts && automatic != null) {
             automatic.accepts(application);
+            tellRegistry(automatic);
+        }
+    }
+
+    private void tellRegistry(@Nullable GossipAutoServiceRegistration automatic) {
+        synchronized (shared) {
+            registry.acceptsTraffic(shared.ownerAccepts && (automatic == null || !automatic.allRefuse()));
         }
     }
 
     @EventListener
     void closed(ContextClosedEvent event) {
-        latest = null;
+        shared.latest = null;
         GossipAutoServiceRegistration automatic = registration.getIfAvailable();
         ApplicationContext closed = event.getApplicationContext();
-        if (closed != context && automatic != null && automatic.serves(closed)) {
-            automatic.closed();
-            registry.acceptsTraffic(true);
+        if (closed != shared.owner && automatic != null) {
+            automatic.closed(closed);
+            tellRegistry(automatic);
         }
     }
 }

@@ -9,8 +9,10 @@ import java.util.OptionalInt;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.boot.web.server.context.WebServerApplicationContext;
 import org.springframework.context.ApplicationContext;
 import org.springframework.core.env.Environment;
+import org.springframework.util.ClassUtils;
 
 /**
  * Ports, addresses and paths of an application's web servers, available once they have started. Read from the
@@ -48,6 +50,27 @@ final class WebEndpoints {
                 ? context.getApplicationName() + path(environment, "spring.mvc.servlet.path")
                 : path(environment, "spring.webflux.base-path");
         return new WebEndpoints(environment, path, ServletContainer.of(context));
+    }
+
+    /** Whether the context runs a web server. The environment cannot tell: a child sees the port of its relatives. */
+    static boolean hasOwnServer(ApplicationContext context) {
+        return ClassUtils.isPresent(
+                        "org.springframework.boot.web.server.context.WebServerApplicationContext",
+                        WebEndpoints.class.getClassLoader())
+                && context instanceof WebServerApplicationContext;
+    }
+
+    /** The values that {@link #managementMetadata} leaves out for a service. */
+    static Map<String, String> managementDefaults(GossipRegistration service) {
+        return Map.of(
+                "management.address",
+                service.getHost(),
+                "management.port",
+                Integer.toString(service.getPort()),
+                "management.scheme",
+                service.isSecure() ? "https" : "http",
+                "management.context-path",
+                DEFAULT_MANAGEMENT_PATH);
     }
 
     /** Whether the server answers requests. A servlet container first deploys all its WAR files. */

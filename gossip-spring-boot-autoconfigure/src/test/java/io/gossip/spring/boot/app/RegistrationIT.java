@@ -3,6 +3,7 @@ package io.gossip.spring.boot.app;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.gossip.GossipNode;
 import io.gossip.discovery.ServiceCatalog;
 import io.gossip.discovery.ServiceInstance;
 import io.gossip.serf.Serf;
@@ -12,12 +13,14 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.springframework.boot.SpringApplication;
 import org.springframework.boot.SpringBootConfiguration;
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.availability.AvailabilityChangeEvent;
 import org.springframework.boot.availability.ReadinessState;
 import org.springframework.boot.builder.SpringApplicationBuilder;
+import org.springframework.cloud.client.serviceregistry.Registration;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.http.MediaType;
 import org.springframework.web.client.RestClient;
@@ -102,6 +105,44 @@ class RegistrationIT {
             await().until(() -> catalog(platform).services().isEmpty());
             assertThat(platform.getBean(Serf.class).self().tags()).isEmpty();
         }
+    }
+
+    @Test
+    void offersEachWebApplicationBelowOneParent() {
+        SpringApplicationBuilder parent = new SpringApplicationBuilder(Platform.class).web(WebApplicationType.NONE);
+        int gossipPort = FreePorts.first();
+        try (ConfigurableApplicationContext platform = parent.run(
+                        TestApplication.arguments("platform", gossipPort).toArray(String[]::new));
+                ConfigurableApplicationContext billing =
+                        child(parent, "billing", gossipPort, "--server.servlet.context-path=/billing");
+                ConfigurableApplicationContext inventory =
+                        child(parent, "inventory", gossipPort, "--gossip.registration.metadata.team=red");
+                ConfigurableApplicationContext namesake = child(parent, "billing", gossipPort)) {
+            ServiceCatalog catalog = catalog(platform);
+            assertThat(instance(platform).metadata())
+                    .containsEntry("team", "red")
+                    .containsEntry("management.context-path", "/actuator");
+            assertThat(inventory.getBean(Registration.class).getServiceId()).isEqualTo("inventory");
+
+            AvailabilityChangeEvent.publish(inventory, this, ReadinessState.REFUSING_TRAFFIC);
+            await().until(() -> catalog.services().equals(List.of("billing")));
+            assertThat(catalog.instances("billing"))
+                    .extracting(instance -> Integer.toString(instance.port()))
+                    .containsExactly(port(billing, "local.server.port"));
+
+            AvailabilityChangeEvent.publish(inventory, ReadinessState.ACCEPTING_TRAFFIC);
+            SpringApplication.exit(namesake);
+            SpringApplication.exit(billing);
+            await().until(() -> catalog.services().equals(List.of("inventory")));
+            assertThat(platform.getBean(GossipNode.class).isConnected()).isTrue();
+        }
+    }
+
+    private static ConfigurableApplicationContext child(
+            SpringApplicationBuilder parent, String name, int gossipPort, String... further) {
+        return parent.child(TestApplication.class)
+                .web(WebApplicationType.SERVLET)
+                .run(TestApplication.arguments(name, gossipPort, further).toArray(String[]::new));
     }
 
     private static ServiceInstance instance(ConfigurableApplicationContext application) {
