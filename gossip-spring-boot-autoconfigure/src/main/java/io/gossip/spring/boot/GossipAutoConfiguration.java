@@ -116,7 +116,9 @@ public final class GossipAutoConfiguration {
         customizers.orderedStream().forEach(customizer -> customizer.customize(builder));
         StartupStep step = startup.start("gossip.node.start");
         try {
-            return closer.closeInTheEnd(builder.start());
+            GossipNode node = closer.closeInTheEnd(builder.start());
+            FailFast.check(node, properties);
+            return node;
         } finally {
             step.end();
         }
@@ -212,7 +214,7 @@ public final class GossipAutoConfiguration {
     @Bean
     @ConditionalOnMissingBean
     NodeConnection gossipNodeConnection(GossipNode node, GossipProperties properties) {
-        return new NodeConnection(node, properties.leaveTimeout());
+        return new NodeConnection(node, properties);
     }
 
     /**

@@ -58,6 +58,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  *     nodes do not.
  * @param registration The service that this application offers.
  * @param loadbalancer Calls to other services.
+ * @param failFast Whether the start fails if no seed answers. The first node of a cluster cannot start with it.
  */
 @ConfigurationProperties("gossip")
 public record GossipProperties(
@@ -82,7 +83,8 @@ public record GossipProperties(
         @DefaultValue("true") boolean keepInstancesWhenCutOff,
         @Nullable Integer expectedMembers,
         @DefaultValue Registration registration,
-        @DefaultValue Loadbalancer loadbalancer) {
+        @DefaultValue Loadbalancer loadbalancer,
+        @DefaultValue("false") boolean failFast) {
 
     /** Blanks, including the invisible characters in text copied from web pages, and quotes. */
     private static final Pattern AROUND = Pattern.compile("^[\\s\\p{Z}\\p{Cf}\"']+|[\\s\\p{Z}\\p{Cf}\"']+$");
@@ -112,6 +114,7 @@ public record GossipProperties(
      * @param expectedMembers see above
      * @param registration see above
      * @param loadbalancer see above
+     * @param failFast see above
      */
     @ConstructorBinding
     public GossipProperties {
@@ -124,6 +127,81 @@ public record GossipProperties(
         label = label == null ? null : text(label);
         compressors = compressors == null || texts(compressors).isEmpty() ? null : texts(compressors);
         tags = stripped(tags);
+    }
+
+    /**
+     * Settings of a node that also starts if no seed answers. Kept for compatibility.
+     *
+     * @param enabled see above
+     * @param nodeName see above
+     * @param bindAddress see above
+     * @param bindPort see above
+     * @param portFallback see above
+     * @param advertiseAddress see above
+     * @param advertisePort see above
+     * @param seeds see above
+     * @param snapshotFile see above
+     * @param profile see above
+     * @param zone see above
+     * @param label see above
+     * @param compression see above
+     * @param compressors see above
+     * @param encryption see above
+     * @param ssl see above
+     * @param tags see above
+     * @param leaveTimeout see above
+     * @param keepInstancesWhenCutOff see above
+     * @param expectedMembers see above
+     * @param registration see above
+     * @param loadbalancer see above
+     */
+    public GossipProperties(
+            boolean enabled,
+            @Nullable String nodeName,
+            @Nullable String bindAddress,
+            @Nullable Integer bindPort,
+            @Nullable Integer portFallback,
+            @Nullable String advertiseAddress,
+            int advertisePort,
+            @Nullable List<String> seeds,
+            @Nullable String snapshotFile,
+            Profile profile,
+            @Nullable String zone,
+            @Nullable String label,
+            boolean compression,
+            @Nullable List<String> compressors,
+            Encryption encryption,
+            Ssl ssl,
+            Map<String, String> tags,
+            Duration leaveTimeout,
+            boolean keepInstancesWhenCutOff,
+            @Nullable Integer expectedMembers,
+            Registration registration,
+            Loadbalancer loadbalancer) {
+        this(
+                enabled,
+                nodeName,
+                bindAddress,
+                bindPort,
+                portFallback,
+                advertiseAddress,
+                advertisePort,
+                seeds,
+                snapshotFile,
+                profile,
+                zone,
+                label,
+                compression,
+                compressors,
+                encryption,
+                ssl,
+                tags,
+                leaveTimeout,
+                keepInstancesWhenCutOff,
+                expectedMembers,
+                registration,
+                loadbalancer,
+                false);
     }
 
     /**

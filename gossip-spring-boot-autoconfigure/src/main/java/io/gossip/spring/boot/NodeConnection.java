@@ -2,7 +2,6 @@ package io.gossip.spring.boot;
 
 import io.gossip.GossipNode;
 import io.gossip.serf.SerfState;
-import java.time.Duration;
 import org.springframework.context.SmartLifecycle;
 import org.springframework.context.support.DefaultLifecycleProcessor;
 import org.springframework.core.SpringProperties;
@@ -17,13 +16,13 @@ import org.springframework.core.SpringProperties;
 final class NodeConnection implements SmartLifecycle {
 
     private final GossipNode node;
-    private final Duration leaveTimeout;
+    private final GossipProperties properties;
     private volatile boolean connects;
     private volatile boolean running;
 
-    NodeConnection(GossipNode node, Duration leaveTimeout) {
+    NodeConnection(GossipNode node, GossipProperties properties) {
         this.node = node;
-        this.leaveTimeout = leaveTimeout;
+        this.properties = properties;
         this.connects = waitsForTheLifecycle();
     }
 
@@ -44,6 +43,7 @@ final class NodeConnection implements SmartLifecycle {
     public void start() {
         if (connects) {
             node.connect();
+            FailFast.check(node, properties);
         }
         running = true;
     }
@@ -54,7 +54,7 @@ final class NodeConnection implements SmartLifecycle {
         running = false;
         if (node.isConnected() && node.serf().state() == SerfState.ALIVE) {
             try {
-                NodeCloser.leave(node, leaveTimeout);
+                NodeCloser.leave(node, properties.leaveTimeout());
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
             }
