@@ -45,6 +45,8 @@ final class Watch implements WatchStream.Listener {
      */
     private static final int SILENT = 4;
 
+    private static final Timer NO_TIMER = () -> {};
+
     /**
      * What all watches of a node use.
      *
@@ -62,9 +64,9 @@ final class Watch implements WatchStream.Listener {
     private final EventLoop loop;
     private final MemberEntry member;
     private final Address address;
+    private final Doubt doubt = new Doubt();
     private @Nullable WatchStream stream;
-    private @Nullable Doubt doubt;
-    private Timer nextAttempt = () -> {};
+    private Timer nextAttempt = NO_TIMER;
     private long pauseNanos = PAUSE_NANOS;
 
     /** When the attempts so far would have ended if each took {@link #PAUSE_NANOS}. */
@@ -106,16 +108,12 @@ final class Watch implements WatchStream.Listener {
         paidOffAt = now + debtNanos + PAUSE_NANOS;
         stream = new WatchStream(tools, member.name, this);
         stream.open(address.socketAddress());
-        if (doubt != null) {
-            doubt.connecting();
-        }
+        doubt.connecting();
     }
 
     /** The member has announced itself or was reported, so it may have restarted. */
     void heardOf() {
-        if (doubt != null) {
-            doubt.ping();
-        }
+        doubt.ping();
     }
 
     void heartbeat() {
@@ -127,7 +125,7 @@ final class Watch implements WatchStream.Listener {
     void stop() {
         open = false;
         nextAttempt.cancel();
-        endDoubt();
+        doubt.end();
         if (stream != null) {
             stream.close();
             stream = null;
@@ -138,13 +136,13 @@ final class Watch implements WatchStream.Listener {
     public void held(long connectNanos) {
         roundTripNanos = roundTripNanos < 0 ? connectNanos : Math.min(roundTripNanos, connectNanos);
         pauseNanos = PAUSE_NANOS;
-        endDoubt();
+        doubt.end();
         open = true;
     }
 
     @Override
     public void declined() {
-        endDoubt();
+        doubt.end();
         connectLater();
     }
 
@@ -153,14 +151,11 @@ final class Watch implements WatchStream.Listener {
         if (open) {
             open = false;
             stream = null;
-            doubt = new Doubt();
-            doubt.start();
+            doubt.raise();
             connect();
         } else {
+            doubt.attemptFailed(refused);
             connectLater();
-            if (doubt != null) {
-                doubt.attemptFailed(refused);
-            }
         }
     }
 
@@ -170,43 +165,50 @@ final class Watch implements WatchStream.Listener {
         pauseNanos = Math.min(2 * pauseNanos, LONGEST_PAUSE_NANOS);
     }
 
-    private void endDoubt() {
-        if (doubt != null) {
-            doubt.end();
-            doubt = null;
-        }
-    }
-
-    /** Lasts from the end of a held connection until the member answers. */
+    /**
+     * Lasts from the end of a held connection until the member answers. It and its tasks exist beforehand, because the
+     * first use of their classes takes milliseconds.
+     */
     private final class Doubt implements PendingAcks.Listener {
 
-        private final long since = loop.nanoTime();
-        private final long sequence = node.pendingAcks().newNumber();
-        private final long patienceNanos = PATIENCE_NANOS + 2 * roundTripNanos;
-        private long betweenPingsNanos = patienceNanos;
-        private @Nullable Timer nextPing;
+        private final Runnable pingTask = this::keepPinging;
+        private final Runnable verdictTask = this::patienceEnded;
+        private final Runnable lastLookTask = this::lookOnceMore;
+        private boolean raised;
+        private long since;
+        private long sequence;
+        private long betweenPingsNanos;
+        private Timer nextPing = NO_TIMER;
         private @Nullable Timer patience;
         private boolean overdue;
 
-        void start() {
+        void raise() {
+            raised = true;
+            overdue = false;
+            since = loop.nanoTime();
+            sequence = node.pendingAcks().newNumber();
+            betweenPingsNanos = patienceNanos();
             node.pendingAcks().register(sequence, this);
             keepPinging();
         }
 
         /** Without updates, which a dead member would use up. */
         void ping() {
-            Ping ping = new Ping(sequence, member.name, null, node.config().name());
-            node.sender().sendAlone(List.of(ping), address.socketAddress(), member.versions, PacketSender.NO_LISTENER);
+            if (raised) {
+                Ping ping = new Ping(sequence, member.name, null, node.config().name());
+                node.sender()
+                        .sendAlone(List.of(ping), address.socketAddress(), member.versions, PacketSender.NO_LISTENER);
+            }
         }
 
         void connecting() {
-            if (patience == null) {
-                patience = loop.schedule(patienceNanos, this::patienceEnded);
+            if (raised && patience == null) {
+                patience = loop.schedule(patienceNanos(), lastLookTask);
             }
         }
 
         void attemptFailed(boolean refused) {
-            if (refused || overdue) {
+            if (raised && (refused || overdue)) {
                 tools.gone().add(member.name);
             }
         }
@@ -217,14 +219,26 @@ final class Watch implements WatchStream.Listener {
         }
 
         void end() {
+            if (!raised) {
+                return;
+            }
+            raised = false;
             tools.gone().remove(member.name);
             node.pendingAcks().remove(sequence);
-            if (nextPing != null) {
-                nextPing.cancel();
-            }
+            nextPing.cancel();
             if (patience != null) {
                 patience.cancel();
+                patience = null;
             }
+        }
+
+        private long patienceNanos() {
+            return PATIENCE_NANOS + 2 * roundTripNanos;
+        }
+
+        /** Lets the loop read its sockets first: this node may have been paused too briefly for the loop to notice. */
+        private void lookOnceMore() {
+            patience = loop.schedule(0, verdictTask);
         }
 
         private void patienceEnded() {
@@ -240,7 +254,7 @@ final class Watch implements WatchStream.Listener {
                 return;
             }
             ping();
-            nextPing = loop.schedule(betweenPingsNanos, this::keepPinging);
+            nextPing = loop.schedule(betweenPingsNanos, pingTask);
             betweenPingsNanos = Math.min(2 * betweenPingsNanos, PAUSE_NANOS);
             long silentNanos = node.config().probing().timeout().toNanos() / SILENT;
             if (tools.gone().contains(member.name) && loop.nanoTime() - since >= silentNanos) {
@@ -249,7 +263,7 @@ final class Watch implements WatchStream.Listener {
         }
 
         private void answered() {
-            endDoubt();
+            end();
             if (stream == null) {
                 connect();
             }

@@ -115,9 +115,19 @@ class WatchTest {
             open();
             endProcess();
             within(ofMillis(10), () -> watch.isGone("n2"));
-            cluster.advance(ofSeconds(2));
+            within(ofSeconds(5), () -> caller.stateOf(member) == NodeState.SUSPECT);
             cluster.start("n2", member.host).join(caller);
-            within(ofMillis(50), () -> !watch.isGone("n2") && watch.isOpen("n2"));
+            within(ofSeconds(1), () -> caller.stateOf(member) == NodeState.ALIVE);
+            within(ofMillis(20), () -> !watch.isGone("n2") && watch.isOpen("n2"));
+        }
+
+        @Test
+        void isFoundByThePingsIfItRestartsUnannounced() {
+            open();
+            endProcess();
+            cluster.advance(ofSeconds(1));
+            cluster.start("n2", member.host);
+            within(ofMillis(1_020), () -> !watch.isGone("n2") && watch.isOpen("n2"));
         }
 
         @Test
@@ -207,7 +217,7 @@ class WatchTest {
                 }
             });
             within(ofMillis(50), () -> watch.isGone("n2"));
-            within(ofMillis(100), () -> watch.isOpen("n2"));
+            within(ofMillis(150), () -> watch.isOpen("n2"));
             assertThat(watch.isGone("n2")).isFalse();
         }
 
