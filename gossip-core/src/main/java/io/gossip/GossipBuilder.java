@@ -7,6 +7,8 @@ import io.gossip.memberlist.CompositeDelegate;
 import io.gossip.memberlist.MemberlistConfig;
 import io.gossip.memberlist.MemberlistConfigBuilder;
 import io.gossip.memberlist.MemberlistMetrics;
+import io.gossip.micrometer.MicrometerMetrics;
+import io.gossip.micrometer.internal.MetricsRelay;
 import io.gossip.runtime.ConfigurationException;
 import io.gossip.runtime.DaemonThreadFactory;
 import io.gossip.runtime.netty.NettyEventLoops;
@@ -458,9 +460,10 @@ public final class GossipBuilder {
 
     /**
      * Sets the receiver of metrics from the membership layer; by default none. For Micrometer, use
-     * {@link io.gossip.micrometer.MicrometerMetrics}.
+     * {@link MicrometerMetrics}.
      *
-     * @param metrics called on the event loop; for one node only
+     * @param metrics for one node only. Called on the event loop, except for {@link MicrometerMetrics}, which gets a thread of its own
+     *     because a registry may block
      * @return this builder
      */
     public GossipBuilder metrics(MemberlistMetrics metrics) {
@@ -529,7 +532,12 @@ public final class GossipBuilder {
      * @throws io.gossip.transport.BindFailedException if no port could be bound
      */
     public GossipNode start() {
-        return await(GossipNode.start(plan(), options()));
+        NodePlan plan = plan();
+        try {
+            return await(GossipNode.start(plan, options()));
+        } finally {
+            plan.flushMetrics();
+        }
     }
 
     /**
@@ -561,7 +569,12 @@ public final class GossipBuilder {
         if (snapshotFile != null) {
             throw new ConfigurationException("snapshotFile", "'" + snapshotFile + "'", "absent without serf");
         }
-        return await(GossipMemberlist.start(plan(), delegate, leaveOnShutdown));
+        NodePlan plan = plan();
+        try {
+            return await(GossipMemberlist.start(plan, delegate, leaveOnShutdown));
+        } finally {
+            plan.flushMetrics();
+        }
     }
 
     /**
@@ -622,6 +635,7 @@ public final class GossipBuilder {
     private static void start(NodePlan plan, GossipNode.Options options, CompletableFuture<GossipNode> started) {
         try {
             GossipNode node = GossipNode.start(plan, options).join();
+            plan.flushMetrics();
             node.dispatch(() -> started.complete(node));
         } catch (CompletionException e) {
             started.completeExceptionally(e.getCause() == null ? e : e.getCause());
@@ -682,7 +696,7 @@ public final class GossipBuilder {
                 file,
                 snapshotFile,
                 listeners,
-                metrics,
+                metrics instanceof MicrometerMetrics ? new MetricsRelay(metrics, false) : metrics,
                 eventExecutor,
                 eventLoops,
                 credentials,

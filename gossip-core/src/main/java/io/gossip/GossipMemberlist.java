@@ -15,12 +15,14 @@ public final class GossipMemberlist implements AutoCloseable {
 
     private static final Duration LEAVE_TIMEOUT = Duration.ofSeconds(5);
 
+    private final NodePlan plan;
     private final Memberlist memberlist;
     private final Surroundings surroundings;
     private final @Nullable ExitHook exitHook;
     private volatile boolean closed;
 
-    private GossipMemberlist(Memberlist memberlist, Surroundings surroundings, boolean leaveOnShutdown) {
+    private GossipMemberlist(NodePlan plan, Memberlist memberlist, Surroundings surroundings, boolean leaveOnShutdown) {
+        this.plan = plan;
         this.memberlist = memberlist;
         this.surroundings = surroundings;
         this.exitHook = leaveOnShutdown ? ExitHook.install(this::leaveAndClose) : null;
@@ -34,7 +36,8 @@ public final class GossipMemberlist implements AutoCloseable {
                 false,
                 (settings, environment, surroundings) -> Memberlist.start(
                                 settings, environment, delegate, plan.metrics())
-                        .thenApply(memberlist -> new GossipMemberlist(memberlist, surroundings, leaveOnShutdown)));
+                        .thenApply(
+                                memberlist -> new GossipMemberlist(plan, memberlist, surroundings, leaveOnShutdown)));
     }
 
     /**
@@ -84,7 +87,7 @@ public final class GossipMemberlist implements AutoCloseable {
 
     /**
      * Shuts down at once and releases the node's threads, without leaving the cluster; call {@link Memberlist#leave} first to leave. The
-     * address is free again when this method returns. Waits no longer than {@link Memberlist#close()}, plus one second for the threads.
+     * address is free again when this method returns. Waits no longer than {@link Memberlist#close()}, plus one second each for the threads and the meters.
      * Idempotent.
      */
     @Override
@@ -92,6 +95,7 @@ public final class GossipMemberlist implements AutoCloseable {
         closed = true;
         memberlist.close();
         surroundings.release().run();
+        plan.flushMetrics();
         if (exitHook != null) {
             exitHook.remove();
         }

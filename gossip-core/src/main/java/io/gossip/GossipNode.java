@@ -247,6 +247,7 @@ public final class GossipNode implements AutoCloseable {
                     .thenApply(done -> opened);
         }));
         search();
+        plan.flushMetrics();
         if (closed) {
             shutdown();
         }
@@ -295,7 +296,7 @@ public final class GossipNode implements AutoCloseable {
 
     /**
      * Leaves the cluster unless the node has left already, then shuts down and releases its threads. Waits no longer than
-     * {@link Serf#close()}, plus one second for the threads. This includes waiting for a {@link #leave()} in progress; to skip that wait,
+     * {@link Serf#close()}, plus one second each for the threads and the meters. This includes waiting for a {@link #leave()} in progress; to skip that wait,
      * call {@link #shutdown()}. Idempotent.
      */
     @Override
@@ -308,7 +309,7 @@ public final class GossipNode implements AutoCloseable {
     /**
      * Shuts down at once and releases the node's threads, without leaving the cluster. If a {@link #leave()} is in progress, its future
      * fails. The address is free again when this method returns, which takes milliseconds; it waits no longer than {@link Serf#closeNow()},
-     * plus one second for the threads. Idempotent, also after {@link #close()}.
+     * plus one second each for the threads and the meters. Idempotent, also after {@link #close()}.
      */
     public void shutdown() {
         closed = true;
@@ -318,6 +319,7 @@ public final class GossipNode implements AutoCloseable {
 
     private void release() {
         surroundings.release().run();
+        plan.flushMetrics();
         if (exitHook != null) {
             exitHook.remove();
         }

@@ -9,6 +9,7 @@ import io.gossip.memberlist.MemberlistConfig;
 import io.gossip.memberlist.MemberlistMetrics;
 import io.gossip.memberlist.OwnAddress;
 import io.gossip.memberlist.SeedAddress;
+import io.gossip.micrometer.internal.MetricsRelay;
 import io.gossip.runtime.ConfigurationException;
 import io.gossip.runtime.EventLoop;
 import io.gossip.runtime.OrderedDispatcher;
@@ -126,6 +127,13 @@ record NodePlan(
         if (stayed.get()) {
             throw new ConfigurationException(
                     "eventExecutor", executor, "one that does not run tasks on the calling thread");
+        }
+    }
+
+    /** Waits up to one second until the meters show a start or an end of the node. Must not be called on the event loop. */
+    void flushMetrics() {
+        if (metrics instanceof MetricsRelay relay) {
+            relay.flush();
         }
     }
 
