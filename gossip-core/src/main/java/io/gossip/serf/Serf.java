@@ -427,7 +427,7 @@ public final class Serf implements AutoCloseable {
      *     4,096 other events, has received too many newer ones, or has too many waiting for a listener; the message names the member,
      *     and others may have the event. Fails with an {@link IllegalArgumentException} if it is too long, with a
      *     {@link RejectedExecutionException} if {@link SerfConfig#maxQueueDepth()} events are waiting to be sent, and
-     *     with an {@link IllegalStateException} if this node is leaving, has left or is closed
+     *     with an {@link IllegalStateException} if this node is closed. A node that is leaving or has left can still send events
      */
     public CompletableFuture<Void> sendEvent(String name, Bytes payload) {
         return sendEvent(name, payload, false);
@@ -442,13 +442,16 @@ public final class Serf implements AutoCloseable {
      * @return as for the other method
      */
     public CompletableFuture<Void> sendEvent(String name, Bytes payload, boolean coalesce) {
-        return submit((engine, promise) -> engine.node.sendEvent(name, payload, coalesce, failure -> {
-            if (failure == null) {
-                promise.complete(null);
-            } else {
-                promise.fail(new TimeoutException(failure));
-            }
-        }));
+        // An application leaves first and then finishes its requests, which may send events.
+        return submit(
+                EnumSet.of(SerfState.ALIVE, SerfState.LEAVING, SerfState.LEFT),
+                (engine, promise) -> engine.node.sendEvent(name, payload, coalesce, failure -> {
+                    if (failure == null) {
+                        promise.complete(null);
+                    } else {
+                        promise.fail(new TimeoutException(failure));
+                    }
+                }));
     }
 
     /**

@@ -43,6 +43,20 @@ class ClusterEventsTest {
     }
 
     @Test
+    void aNodeCanSendEventsWhileItLeavesAndAfterwards() {
+        CompletableFuture<Void> left = a.leave();
+        CompletableFuture<Void> whileLeaving = a.sendEvent("deploy", ascii("v1"));
+        cluster.await(Duration.ofSeconds(10), left::isDone);
+        cluster.time.advance(Duration.ofSeconds(30));
+        CompletableFuture<Void> afterwards = a.sendEvent("deploy", ascii("v2"));
+        cluster.time.advance(Duration.ofSeconds(5));
+        assertThat(whileLeaving).isCompletedWithValue(null);
+        assertThat(afterwards).isCompletedWithValue(null);
+        assertThat(received).containsOnlyOnce("b: deploy v1", "b: deploy v2");
+        assertThat(b.member("a").orElseThrow().status()).isEqualTo(MemberStatus.LEFT);
+    }
+
+    @Test
     void aNodeThatJoinsLaterDoesNotGetOldEvents() {
         a.sendEvent("deploy", ascii("v1"));
         cluster.time.advance(Duration.ofSeconds(5));

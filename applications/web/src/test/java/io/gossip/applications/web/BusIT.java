@@ -8,13 +8,17 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.cloud.bus.ServiceMatcher;
+import org.springframework.cloud.bus.event.EnvironmentChangeRemoteApplicationEvent;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.event.ContextClosedEvent;
 
 /** Spring Cloud Bus without a message broker. */
 @ExtendWith(OutputCaptureExtension.class)
@@ -78,6 +82,26 @@ class BusIT {
             assertThat(Cluster.post(second, "/actuator/busshutdown/third", "").statusCode())
                     .isEqualTo(204);
             await().atMost(Duration.ofSeconds(20)).until(() -> !third.isActive());
+        }
+    }
+
+    @Test
+    void anEventThatIsPublishedDuringTheShutdownArrives() {
+        try (Cluster cluster = new Cluster()) {
+            ConfigurableApplicationContext inventory = cluster.start(
+                    Cluster.Inventory.class, WebApplicationType.SERVLET, "spring.application.name=inventory", KEY);
+            ConfigurableApplicationContext billing =
+                    cluster.start(BillingApplication.class, WebApplicationType.SERVLET, KEY);
+            Cluster.awaitInventories(billing, 1);
+            String origin = billing.getBean(ServiceMatcher.class).getBusId();
+            // This listener runs after the node has left, like a request that is still in progress.
+            billing.addApplicationListener(
+                    (ContextClosedEvent closing) -> billing.publishEvent(new EnvironmentChangeRemoteApplicationEvent(
+                            this, origin, () -> "inventory:**", Map.of("greeting", "goodbye"))));
+
+            billing.close();
+
+            awaitGreeting(inventory, "goodbye");
         }
     }
 
