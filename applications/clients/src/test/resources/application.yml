@@ -3,6 +3,8 @@ server:
   port: 0
 gossip:
   bind-port: 0
+  # So that only the idle connections tell callers of a killed instance.
+  loadbalancer.avoid-suspected: false
 logging.level:
   root: error
   # The gateways would log every call that a test makes fail.
