@@ -41,10 +41,6 @@ public class GossipLoadBalancerClientConfiguration {
 
     static ServiceInstanceListSupplier supplier(
             ConfigurableApplicationContext context,
-            CatalogView members,
-            Serf serf,
-            ObjectProvider<DiscoveryClient> blocking,
-            ObjectProvider<ReactiveDiscoveryClient> reactive,
             Ranking ranking) {
         Environment environment = context.getEnvironment();
         Registries registries = Registries.of(context);
