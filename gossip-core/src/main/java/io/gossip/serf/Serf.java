@@ -497,6 +497,16 @@ public final class Serf implements AutoCloseable {
         return () -> queryObservers.remove(observer);
     }
 
+    /**
+     * Asks all members to confirm a message, like {@code serf reachability}. No handler of any application is called.
+     *
+     * @return completes at the timeout of a query; the members that have confirmed are {@linkplain QueryResult#unanswered unanswered}, the
+     *     others {@linkplain QueryResult#unreached unreached}. Fails like {@link #views}
+     */
+    public CompletableFuture<QueryResult> reachability() {
+        return ask(Query.of(Queries.INTERNAL + "ping", Bytes.EMPTY), (member, answer) -> {});
+    }
+
     /** Sends a query, also one to serf itself. */
     CompletableFuture<QueryResult> ask(Query query, BiConsumer<String, Bytes> listener) {
         return submit((engine, promise) -> engine.node

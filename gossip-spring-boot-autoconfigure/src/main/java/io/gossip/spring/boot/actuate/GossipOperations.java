@@ -7,7 +7,6 @@ import io.gossip.serf.ClusterKeys;
 import io.gossip.serf.KeyResult;
 import io.gossip.serf.Member;
 import io.gossip.serf.MemberStatus;
-import io.gossip.serf.Query;
 import io.gossip.serf.QueryResult;
 import io.gossip.serf.Serf;
 import io.gossip.spring.boot.GossipPorts;
@@ -17,7 +16,6 @@ import io.gossip.wire.Bytes;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletionException;
@@ -151,10 +149,8 @@ final class GossipOperations {
     }
 
     private Map<String, Object> reachability() {
-        QueryResult result = serf.query(Query.of("reachability", Bytes.EMPTY)).join();
-        Set<String> reached = new TreeSet<>(result.unanswered());
-        reached.addAll(result.answers().keySet());
-        return Map.of("reached", reached, "unreached", new TreeSet<>(result.unreached()));
+        QueryResult result = serf.reachability().join();
+        return Map.of("reached", new TreeSet<>(result.unanswered()), "unreached", new TreeSet<>(result.unreached()));
     }
 
     private Map<String, Object> setStatus(String status) {

@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -152,12 +153,16 @@ class GossipOperationsTest {
     }
 
     @Test
-    void reachabilityListsTheMembersThatConfirmAMessage() {
+    void reachabilityListsTheMembersThatConfirmAMessageAndCallsNoHandler() {
         runner.run(context -> {
             awaitBoth(context);
+            AtomicBoolean handled = new AtomicBoolean();
+            context.getBean(Serf.class).onQuery("reachability", query -> handled.set(true));
+
             assertThat(run(context, Operation.REACHABILITY, null, null).getBody())
                     .containsEntry("reached", Set.of("a", "b"))
                     .containsEntry("unreached", Set.of());
+            assertThat(handled).isFalse();
         });
     }
 
