@@ -210,6 +210,34 @@ public final class MemberlistNode {
         parts.rejoiner.lookFor(member);
     }
 
+    /**
+     * Like {@link #lookFor}, for a member that had failed before this node was restarted. However many there are, they do not delay the
+     * search for the others.
+     *
+     * @param member its name and address
+     */
+    public void lookForLost(SeedAddress member) {
+        parts.rejoiner.lookForLost(member);
+    }
+
+    /**
+     * The members that this node looks for, because they have failed or it has not found them since its restart.
+     *
+     * @return a copy
+     */
+    public List<SeedAddress> lostMembers() {
+        return parts.rejoiner.lostMembers();
+    }
+
+    /**
+     * Whether this node still waits for one of the seeds or members that it has contacted at its start.
+     *
+     * @return false once each has answered or failed
+     */
+    public boolean isJoining() {
+        return parts.rejoiner.isJoining();
+    }
+
     /** Stops contacting seeds and lost members, for example because this node is about to leave. */
     public void stopRejoining() {
         parts.rejoiner.stop();

@@ -170,6 +170,7 @@ final class NodeParts implements Transport.Handler {
                 pendingAcks,
                 indirectPings,
                 reachability::pinged,
+                rejoiner::pingedByStranger,
                 certified ? new MissingKeys(loop, table, streamClient, config)::unreadable : source -> {},
                 sender,
                 new Corrections(config, table, sender),

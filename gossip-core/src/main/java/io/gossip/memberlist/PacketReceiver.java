@@ -14,6 +14,7 @@ import io.gossip.wire.PacketFraming;
 import io.gossip.wire.WireException;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
 /**
@@ -36,6 +37,7 @@ final class PacketReceiver implements PacketFraming.Sink {
     private final PendingAcks pendingAcks;
     private final IndirectPings indirectPings;
     private final Runnable pinged;
+    private final BiConsumer<String, InetSocketAddress> stranger;
     private final Consumer<InetSocketAddress> unreadable;
     private final PacketSender sender;
     private final Corrections corrections;
@@ -55,6 +57,7 @@ final class PacketReceiver implements PacketFraming.Sink {
             PendingAcks pendingAcks,
             IndirectPings indirectPings,
             Runnable pinged,
+            BiConsumer<String, InetSocketAddress> stranger,
             Consumer<InetSocketAddress> unreadable,
             PacketSender sender,
             Corrections corrections,
@@ -70,6 +73,7 @@ final class PacketReceiver implements PacketFraming.Sink {
         this.pendingAcks = pendingAcks;
         this.indirectPings = indirectPings;
         this.pinged = pinged;
+        this.stranger = stranger;
         this.unreadable = unreadable;
         this.sender = sender;
         this.corrections = corrections;
@@ -166,5 +170,11 @@ final class PacketReceiver implements PacketFraming.Sink {
         sender.send(new Ack(ping.sequence(), application.ackPayload()), replyTo, PacketSender.NO_LISTENER);
         corrections.pinged(ping, replyTo);
         pinged.run();
+        if (!ping.node().isEmpty()
+                && !ping.sourceNode().isEmpty()
+                && table.get(ping.sourceNode()) == null
+                && admission.allows(source.getAddress())) {
+            stranger.accept(ping.sourceNode(), source);
+        }
     }
 }

@@ -5,6 +5,7 @@ import io.gossip.runtime.Timer;
 import io.gossip.wire.Address;
 import io.gossip.wire.NodeState;
 import java.net.InetSocketAddress;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.Iterator;
@@ -38,6 +39,9 @@ import org.slf4j.LoggerFactory;
  * few lost members. A node that is <em>not alone</em> tries only one of the missing nodes, and only with the
  * probability {@code missing / members}: all nodes together make about one attempt for each missing node, regardless of
  * the size of the cluster.
+ *
+ * <p>A node that is restarted before the others notice, and that is its own only seed, has no node to try. But the others
+ * still probe it, so it joins the first one that it does not know.
  */
 final class Rejoiner implements MemberTable.Listener {
 
@@ -57,6 +61,9 @@ final class Rejoiner implements MemberTable.Listener {
 
     static final int MAX_LOST_MEMBERS = 128;
 
+    /** How long gossip may take to introduce a member, and the first pause after an unknown one was tried. */
+    private static final long STRANGER_PAUSE_NANOS = Duration.ofSeconds(1).toNanos();
+
     private final EventLoop loop;
     private final RandomGenerator random;
     private final MemberTable table;
@@ -67,11 +74,22 @@ final class Rejoiner implements MemberTable.Listener {
     private final Warnings warnings;
     private final List<SeedAddress> seeds;
     private final LostMembers lost;
+
+    /** Those of an earlier run. Kept apart while this node is alone, so that they do not crowd out the members that were alive. */
+    private final LostMembers lostEarlier;
+
     private final Map<SeedAddress, String> silentSeeds = new LinkedHashMap<>();
     private final long initialNanos;
     private final long maxNanos;
     private final long intervalNanos;
     private final Set<String> underWay = new HashSet<>();
+    private final Set<String> firstAttempts = new HashSet<>();
+
+    /** After two regular push/pulls, members that still know this node have found it. */
+    private final long strangersUntilNanos;
+
+    private long nextStrangerNanos;
+    private long strangerPauseNanos = STRANGER_PAUSE_NANOS;
     private Runnable joined = () -> {};
     private long waitNanos;
     private long aloneSince;
@@ -112,6 +130,12 @@ final class Rejoiner implements MemberTable.Listener {
         settings.seeds().forEach(seed -> parsed.add(SeedAddress.parse(seed, joiner.defaultPort())));
         this.seeds = List.copyOf(parsed);
         this.lost = new LostMembers(settings.memory().toNanos());
+        this.lostEarlier = new LostMembers(settings.memory().toNanos());
+        this.nextStrangerNanos = loop.nanoTime();
+        this.strangersUntilNanos = nextStrangerNanos
+                + (config.has(Refinement.CORRECTION)
+                        ? 2 * config.streams().pushPullInterval().toNanos()
+                        : 0);
         this.initialNanos = settings.initialBackoff().toNanos();
         this.maxNanos = settings.maxBackoff().toNanos();
         this.intervalNanos = settings.interval().toNanos();
@@ -130,6 +154,12 @@ final class Rejoiner implements MemberTable.Listener {
         started = true;
         aloneSince = loop.nanoTime();
         tryOnce();
+        firstAttempts.addAll(underWay);
+    }
+
+    /** Whether one of the attempts of the start has not ended. */
+    boolean isJoining() {
+        return !firstAttempts.isEmpty();
     }
 
     /** Stops permanently. */
@@ -153,14 +183,46 @@ final class Rejoiner implements MemberTable.Listener {
         }
     }
 
-    /** Stops looking for a lost member, because it is gone on purpose. */
+    /** Looks for a member that an earlier run of this node had lost. Must be called before the start. */
+    void lookForLost(SeedAddress member) {
+        if (!selfName.equals(member.name())) {
+            lostEarlier.add(member, loop.nanoTime());
+        }
+    }
+
+    List<SeedAddress> lostMembers() {
+        List<SeedAddress> all = lostEarlier.all(loop.nanoTime());
+        all.addAll(lost.all(loop.nanoTime()));
+        return all;
+    }
+
+    /** Stops looking for a lost member, because it is back, or gone on purpose. */
     void dismiss(String name) {
         lost.remove(name);
+        lostEarlier.remove(name);
+    }
+
+    /**
+     * Joins a node that takes this one for a member, but that this one does not know. The address of a packet is easily forged, so the node has
+     * to answer to its name like a lost member, and the pause between two tries doubles.
+     */
+    void pingedByStranger(String name, InetSocketAddress from) {
+        long now = loop.nanoTime();
+        if (!started || now - nextStrangerNanos < 0 || now - strangersUntilNanos >= 0) {
+            return;
+        }
+        nextStrangerNanos = now + strangerPauseNanos;
+        strangerPauseNanos *= 2;
+        loop.schedule(alone() ? 0 : STRANGER_PAUSE_NANOS, () -> {
+            if (started && table.get(name) == null) {
+                attempt(SeedAddress.of(name, Address.of(from)), false);
+            }
+        });
     }
 
     @Override
     public void joined(MemberEntry entry) {
-        lost.remove(entry.name);
+        dismiss(entry.name);
         if (!alone()) {
             isolation = null;
             silentSeeds.clear();
@@ -193,16 +255,20 @@ final class Rejoiner implements MemberTable.Listener {
         next = null;
         scheduleNext();
         lonely = alone();
-        int lostMembers = lost.size(loop.nanoTime());
         if (lonely) {
             seeds.forEach(seed -> attempt(seed, true));
-            attemptLost(LOST_AT_ONCE);
-        } else if (random.nextDouble() * table.memberCount() < seeds.size() + lostMembers) {
+            attemptSome(lost, LOST_AT_ONCE);
+            attemptSome(lostEarlier, LOST_AT_ONCE);
+            return;
+        }
+        lostEarlier.moveTo(lost);
+        int lostMembers = lost.size(loop.nanoTime());
+        if (random.nextDouble() * table.memberCount() < seeds.size() + lostMembers) {
             int chosen = random.nextInt(seeds.size() + lostMembers);
             if (chosen < seeds.size()) {
                 attempt(seeds.get(chosen), true);
             } else {
-                attemptLost(1);
+                attemptSome(lost, 1);
             }
         }
     }
@@ -214,7 +280,7 @@ final class Rejoiner implements MemberTable.Listener {
             next = null;
         }
         long longest = alone() ? maxNanos : intervalNanos;
-        if (longest == 0 || (seeds.isEmpty() && lost.size(loop.nanoTime()) == 0)) {
+        if (longest == 0 || (seeds.isEmpty() && lostMembers().isEmpty())) {
             return;
         }
         waitNanos = Math.min(waitNanos, longest);
@@ -222,8 +288,8 @@ final class Rejoiner implements MemberTable.Listener {
         waitNanos = waitNanos > longest / 2 ? longest : waitNanos * 2;
     }
 
-    private void attemptLost(int count) {
-        lost.some(count, random, loop.nanoTime()).forEach(member -> attempt(member, false));
+    private void attemptSome(LostMembers members, int count) {
+        members.some(count, random, loop.nanoTime()).forEach(member -> attempt(member, false));
     }
 
     /**
@@ -237,6 +303,7 @@ final class Rejoiner implements MemberTable.Listener {
         }
         Consumer<JoinResult> done = result -> {
             underWay.remove(address);
+            firstAttempts.remove(address);
             if (started) {
                 tried(where, isSeed, result);
             }
@@ -278,7 +345,7 @@ final class Rejoiner implements MemberTable.Listener {
 
     private void replaced(SeedAddress member) {
         log.info("No longer looking for the lost member {}: another node has its address now", member);
-        lost.remove(String.valueOf(member.name()));
+        dismiss(String.valueOf(member.name()));
     }
 
     /**
@@ -368,6 +435,16 @@ final class Rejoiner implements MemberTable.Listener {
 
         void remove(String name) {
             byName.remove(name);
+        }
+
+        void moveTo(LostMembers other) {
+            byName.values().forEach(member -> other.add(member.address, member.sinceNanos));
+            byName.clear();
+        }
+
+        List<SeedAddress> all(long nowNanos) {
+            expire(nowNanos);
+            return byName.values().stream().map(Lost::address).collect(Collectors.toCollection(ArrayList::new));
         }
 
         int size(long nowNanos) {

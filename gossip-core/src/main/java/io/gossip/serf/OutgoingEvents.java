@@ -64,7 +64,7 @@ final class OutgoingEvents {
     /**
      * Creates an empty queue.
      *
-     * @param busy whether this node's listeners have enough to do
+     * @param busy whether events must wait, because this node's listeners have enough to do or it is still joining
      * @param most how many events may wait
      */
     OutgoingEvents(

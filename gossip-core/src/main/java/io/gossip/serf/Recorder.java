@@ -3,7 +3,9 @@ package io.gossip.serf;
 import io.gossip.memberlist.SeedAddress;
 import io.gossip.runtime.Outbox;
 import io.gossip.snapshot.SnapshotFile;
+import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -45,14 +47,17 @@ final class Recorder {
     /**
      * Records the members; must be called each time they have been published.
      *
+     * @param lost returns the members that this node looks for
      * @param memberTime time of the last message about members
      * @param eventTime user events up to this time are older than this node's membership
      */
-    void published(Members members, long memberTime, long eventTime) {
+    void published(Members members, Supplier<List<SeedAddress>> lost, long memberTime, long eventTime) {
         SnapshotFile to = file;
         if (to != null) {
+            List<SeedAddress> missing = lost.get();
             outbox.run(() -> {
                 write(to, members.view());
+                to.lost(missing);
                 to.memberTime(memberTime);
                 to.eventTime(eventTime);
             });

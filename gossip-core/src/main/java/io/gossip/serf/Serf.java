@@ -418,6 +418,7 @@ public final class Serf implements AutoCloseable {
     /**
      * Sends an event to the applications of all members, including this one, and also to Go's serf agents. Members that cannot be reached
      * for a while get it later. Two equal events that two nodes send at the same time may arrive as one.
+     * A node that has just started holds its events until it has joined, or none of its seeds has answered.
      *
      * @param name the event's name
      * @param payload the event's data, possibly empty. Name and data must fit into a packet together, which leaves about 1,300 bytes

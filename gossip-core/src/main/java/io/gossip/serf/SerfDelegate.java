@@ -86,6 +86,10 @@ final class SerfDelegate implements NodeDelegate {
         replays = true;
     }
 
+    boolean hasJoined() {
+        return hasJoined;
+    }
+
     @Override
     public Bytes meta() {
         return meta.get();
@@ -163,13 +167,17 @@ final class SerfDelegate implements NodeDelegate {
     public void mergeRemoteState(Bytes bytes, boolean join) throws WireException {
         PushPullState state = PushPullState.decode(bytes);
         boolean first = join && joining;
-        if (first && !replays) {
-            userEvents.joined(state.eventTime());
-        }
+        // A node that is restarted before the others notice may get their state without a join.
+        boolean skipsPast = !replays && (join ? joining : !hasJoined);
         hasJoined = true;
         List<WireException> refused = new ArrayList<>();
         merge(refused, () -> witness(clock, state.memberTime(), first));
-        merge(refused, () -> witness(userEvents.clock(), state.eventTime(), first));
+        merge(refused, () -> {
+            witness(userEvents.clock(), state.eventTime(), first);
+            if (skipsPast) {
+                userEvents.joined(state.eventTime());
+            }
+        });
         merge(refused, () -> witness(queries.clock(), state.queryTime(), first));
         // Members that left come first. Use one later than their status time, because the time of the leave intent is
         // not sent.

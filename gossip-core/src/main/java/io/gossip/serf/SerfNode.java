@@ -53,6 +53,7 @@ public final class SerfNode {
     private final Broadcasts broadcasts;
     private final MemberLifecycle lifecycle;
     private final Announcer announcer;
+    private final SerfDelegate delegate;
     private final MemberlistNode memberlist;
     private final LeaveCheck leaveCheck;
     private final CutOffCheck cutOffCheck;
@@ -136,10 +137,10 @@ public final class SerfNode {
                 recorder.recording(query -> received(query, questions)));
         this.direct = new DirectBroadcasts(
                 config, loop, members, limiter, random, listeners.events::areBusy, this::sendMoreEvents);
-        this.outgoingEvents = new OutgoingEvents(
-                loop, userEvents, listeners.events::areBusy, direct, broadcasts, config.maxQueueDepth());
+        this.outgoingEvents =
+                new OutgoingEvents(loop, userEvents, this::eventsMustWait, direct, broadcasts, config.maxQueueDepth());
         this.batches = new IncomingBatches(loop, userEvents, direct, broadcasts);
-        SerfDelegate delegate = new SerfDelegate(
+        this.delegate = new SerfDelegate(
                 () -> tags,
                 clock,
                 members,
@@ -170,7 +171,7 @@ public final class SerfNode {
             delegate.replayEvents();
         }
         if (config.snapshotFile() != null) {
-            resume(config.snapshotFile().snapshot(), delegate);
+            resume(config.snapshotFile().snapshot());
             config.snapshotFile()
                     .measure(
                             nanos -> report(() -> metrics().snapshotAppended(nanos)),
@@ -192,12 +193,13 @@ public final class SerfNode {
     }
 
     /** Continues where the previous run of this node ended (section 6.11). */
-    private void resume(Snapshot last, SerfDelegate delegate) {
+    private void resume(Snapshot last) {
         clock.witness(last.memberTime());
         userEvents.clock().witness(last.eventTime());
         userEvents.joined(last.eventTime() + 1);
         queries.resume(last.queryTime());
         last.members().forEach(memberlist::lookFor);
+        last.lost().forEach(memberlist::lookForLost);
         if (!last.members().isEmpty()) {
             delegate.replayEvents(); // those that it has missed
         }
@@ -384,7 +386,7 @@ public final class SerfNode {
 
     /** Must be called each time the members have been published. */
     void published() {
-        recorder.published(members, clock.time() - 1, userEvents.past());
+        recorder.published(members, memberlist::lostMembers, clock.time() - 1, userEvents.past());
     }
 
     /** Announces this node and starts all periodic tasks. */
@@ -569,6 +571,11 @@ public final class SerfNode {
         if (state == SerfState.ALIVE && nameVote.lost() == null) {
             announcer.announceJoin();
         }
+    }
+
+    /** Before the join, this node knows neither the members nor their time, and they would take its events for old ones. */
+    private boolean eventsMustWait() {
+        return listeners.events.areBusy() || (!delegate.hasJoined() && memberlist.isJoining());
     }
 
     private void sendMoreEvents() {

@@ -25,6 +25,9 @@ public final class Snapshot {
 
     private static final String COMMENT = "#";
 
+    /** A comment, so that Go agents and older releases skip it. The next other line about the member ends it. */
+    private static final String LOST = "# lost: ";
+
     private static final List<String> ALL =
             List.of(ALIVE, NOT_ALIVE, CLOCK, EVENT_CLOCK, QUERY_CLOCK, LEAVE, COORDINATE, COMMENT);
 
@@ -32,6 +35,8 @@ public final class Snapshot {
 
     /** By name, the latest last. */
     private final Map<String, SeedAddress> members = new LinkedHashMap<>();
+
+    private final Map<String, SeedAddress> lost = new LinkedHashMap<>();
 
     private long memberTime;
     private long eventTime;
@@ -46,6 +51,15 @@ public final class Snapshot {
      */
     public List<SeedAddress> members() {
         return new ArrayList<>(members.values());
+    }
+
+    /**
+     * The members that had failed, and that the node was still looking for.
+     *
+     * @return their names and addresses, the latest last
+     */
+    public List<SeedAddress> lost() {
+        return new ArrayList<>(lost.values());
     }
 
     /**
@@ -85,7 +99,7 @@ public final class Snapshot {
      * @return false if the line is malformed; it then has no effect
      */
     boolean apply(String line) {
-        if (line.isBlank() || line.equals(LEAVE) || line.startsWith(COMMENT)) {
+        if (line.isBlank() || line.equals(LEAVE) || (line.startsWith(COMMENT) && !line.startsWith(LOST))) {
             return true;
         }
         int value = line.indexOf(": ") + 2;
@@ -98,17 +112,17 @@ public final class Snapshot {
 
     private boolean apply(String key, String value) {
         switch (key) {
-            case ALIVE -> {
+            case ALIVE, LOST -> {
                 int space = value.lastIndexOf(' '); // names may contain spaces
                 if (space < 1) {
                     return false;
                 }
                 SeedAddress address = SeedAddress.parse(value.substring(space + 1), DEFAULT_PORT);
                 String name = value.substring(0, space);
-                members.remove(name);
-                members.put(name, new SeedAddress(name, address.host(), address.port()));
+                forget(name);
+                (key.equals(ALIVE) ? members : lost).put(name, new SeedAddress(name, address.host(), address.port()));
             }
-            case NOT_ALIVE -> members.remove(value);
+            case NOT_ALIVE -> forget(value);
             case CLOCK -> memberTime = Long.parseUnsignedLong(value);
             case EVENT_CLOCK -> eventTime = Long.parseUnsignedLong(value);
             case QUERY_CLOCK -> queryTime = Long.parseUnsignedLong(value);
@@ -118,6 +132,11 @@ public final class Snapshot {
             }
         }
         return true;
+    }
+
+    private void forget(String name) {
+        members.remove(name);
+        lost.remove(name);
     }
 
     /** Whether a text may be the first part of a line, as a crash leaves it. */
@@ -131,15 +150,30 @@ public final class Snapshot {
      * @param alive by name
      */
     List<String> changesTo(Map<String, SeedAddress> alive) {
+        return changes(members, alive, ALIVE);
+    }
+
+    /**
+     * The lines that change the recorded lost members to the given ones. Those that are recorded as alive stay so.
+     *
+     * @param failed by name
+     */
+    List<String> changesToLost(Map<String, SeedAddress> failed) {
+        Map<String, SeedAddress> others = new LinkedHashMap<>(failed);
+        others.keySet().removeAll(members.keySet());
+        return changes(lost, others, LOST);
+    }
+
+    private static List<String> changes(Map<String, SeedAddress> from, Map<String, SeedAddress> to, String key) {
         List<String> lines = new ArrayList<>();
-        for (String name : members.keySet()) {
-            if (!alive.containsKey(name)) {
+        for (String name : from.keySet()) {
+            if (!to.containsKey(name)) {
                 lines.add(NOT_ALIVE + name);
             }
         }
-        alive.forEach((name, address) -> {
-            if (!address.equals(members.get(name))) {
-                lines.add(line(address));
+        to.forEach((name, address) -> {
+            if (!address.equals(from.get(name))) {
+                lines.add(line(key, address));
             }
         });
         return lines;
@@ -148,14 +182,15 @@ public final class Snapshot {
     /** The fewest lines that describe this state. */
     List<String> lines() {
         List<String> lines = new ArrayList<>();
-        members.values().forEach(address -> lines.add(line(address)));
+        members.values().forEach(address -> lines.add(line(ALIVE, address)));
+        lost.values().forEach(address -> lines.add(line(LOST, address)));
         lines.add(CLOCK + Long.toUnsignedString(memberTime));
         lines.add(EVENT_CLOCK + Long.toUnsignedString(eventTime));
         lines.add(QUERY_CLOCK + Long.toUnsignedString(queryTime));
         return lines;
     }
 
-    private static String line(SeedAddress member) {
-        return ALIVE + member.name() + ' ' + Address.text(member.host(), member.port());
+    private static String line(String key, SeedAddress member) {
+        return key + member.name() + ' ' + Address.text(member.host(), member.port());
     }
 }

@@ -129,7 +129,7 @@ public final class SnapshotFile implements AutoCloseable {
             throw refused(path, "which has more than " + MAX_BYTES + " bytes");
         }
         String text = new String(content, StandardCharsets.UTF_8);
-        String[] lines = (text.startsWith(BYTE_ORDER_MARK) ? text.substring(1) : text).split("\r?\n", -1);
+        String[] lines = (text.startsWith(BYTE_ORDER_MARK) ? text.substring(1) : text).split("\r\n|[\r\n]", -1);
         int last = lines.length - 1; // empty, or incomplete after a crash
         int malformed = Snapshot.mayBegin(lines[last].trim()) ? 0 : 1;
         for (int i = 0; i < last; i++) {
@@ -179,16 +179,30 @@ public final class SnapshotFile implements AutoCloseable {
      * @param alive their names and addresses
      */
     public synchronized void members(List<SeedAddress> alive) {
+        Map<String, SeedAddress> byName = byName(alive);
+        if (!byName.isEmpty()) {
+            append(snapshot.changesTo(byName));
+        }
+    }
+
+    /**
+     * Records which members have failed and are still looked for, so that a restart does not end the search.
+     *
+     * @param failed their names and addresses
+     */
+    public synchronized void lost(List<SeedAddress> failed) {
+        append(snapshot.changesToLost(byName(failed)));
+    }
+
+    private static Map<String, SeedAddress> byName(List<SeedAddress> members) {
         Map<String, SeedAddress> byName = new LinkedHashMap<>();
-        for (SeedAddress member : alive) {
+        for (SeedAddress member : members) {
             String name = String.valueOf(member.name());
             if (name.indexOf('\n') < 0 && name.indexOf('\r') < 0) {
                 byName.put(name, member);
             }
         }
-        if (!byName.isEmpty()) {
-            append(snapshot.changesTo(byName));
-        }
+        return byName;
     }
 
     /**

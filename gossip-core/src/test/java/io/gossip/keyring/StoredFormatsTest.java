@@ -43,6 +43,19 @@ class StoredFormatsTest {
         }
     }
 
+    @Test
+    void snapshotOfVersion2(@TempDir Path folder) throws Exception {
+        Path copy = Files.copy(file("snapshot-2.txt"), folder.resolve("snapshot"));
+        SnapshotFile.open(copy, () -> 0).close(); // shortens it
+
+        try (SnapshotFile file = SnapshotFile.open(copy, () -> 0)) {
+            assertThat(file.snapshot().members()).extracting(SeedAddress::name).containsExactly("web1", "web4");
+            assertThat(file.snapshot().lost())
+                    .containsExactly(
+                            new SeedAddress("web 3", "10.0.0.3", 7946), new SeedAddress("web2", "10.0.0.2", 7946));
+        }
+    }
+
     private static Path file(String name) throws URISyntaxException {
         return Path.of(Objects.requireNonNull(StoredFormatsTest.class.getResource("/formats/" + name))
                 .toURI());

@@ -5,8 +5,11 @@ import static io.gossip.serf.VirtualCluster.status;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.memberlist.MemberlistMetrics;
+import io.gossip.memberlist.SeedAddress;
 import io.gossip.runtime.Subscription;
 import io.gossip.snapshot.SnapshotFile;
+import io.gossip.virtual.VirtualNetwork;
+import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -212,6 +215,55 @@ class RestartTest {
     }
 
     @Test
+    void halvesThatAreRestartedTwiceDuringASplitFindEachOtherAfterwards() {
+        Serf d = start("d", 4, "10.0.0.1");
+        cluster.await(
+                SOON,
+                () -> List.of(a, b, c, d).stream()
+                        .allMatch(node -> node.members().size() == 4));
+        cluster.net.partition(List.of(address(1), address(2)), List.of(address(3), address(4)));
+        cluster.time.advance(Duration.ofMinutes(3));
+        for (int restart = 0; restart < 2; restart++) {
+            List.of("a", "b", "c", "d").forEach(this::kill);
+            a = start("a", 1);
+            start("b", 2);
+            start("c", 3);
+            start("d", 4);
+            cluster.time.advance(Duration.ofMinutes(1));
+        }
+        assertThat(a.members()).hasSize(2);
+
+        cluster.net.heal();
+
+        cluster.await(Duration.ofMinutes(1), () -> a.members().size() == 4);
+    }
+
+    @Test
+    void manyLostMembersDoNotDelayTheSearchForLiveOnes() {
+        kill("c");
+        try (SnapshotFile file = SnapshotFile.open(folder.resolve("c"), () -> 0)) {
+            file.lost(IntStream.range(10, 200)
+                    .mapToObj(number -> new SeedAddress("gone" + number, "10.0.0." + number, 7946))
+                    .toList());
+        }
+
+        c = start("c", 3);
+
+        cluster.await(Duration.ofMillis(100), () -> c.members().size() == 3);
+    }
+
+    @Test
+    void aMemberThatLeftIsNotRememberedAsLost() {
+        b.leave();
+        cluster.time.advance(Duration.ofMinutes(1));
+        kill("c");
+
+        try (SnapshotFile file = SnapshotFile.open(folder.resolve("c"), () -> 0)) {
+            assertThat(file.snapshot().lost()).isEmpty();
+        }
+    }
+
+    @Test
     void aRememberedAddressDoesNotCountIfAnotherNodeHasIt() {
         List.of("a", "b", "c").forEach(this::kill);
         cluster.time.advance(SOON); // until no packet is under way to the old nodes
@@ -226,6 +278,10 @@ class RestartTest {
         SnapshotFile file = SnapshotFile.open(folder.resolve(name), () -> 0);
         files.put(name, file);
         return cluster.start(name, "10.0.0." + number, List.of(seeds), settings -> settings.snapshotFile(file));
+    }
+
+    private static InetSocketAddress address(int number) {
+        return VirtualNetwork.address("10.0.0." + number, 7946);
     }
 
     private void kill(String name) {

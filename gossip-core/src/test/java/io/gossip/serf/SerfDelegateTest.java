@@ -331,6 +331,7 @@ class SerfDelegateTest {
     void ofAPushPullOnlyTheEventsThatAreTooLargeAreSkipped() {
         PushPullState.Event small = new PushPullState.Event("small", ascii("v1"));
         PushPullState.Event large = new PushPullState.Event("large", ascii("x".repeat(9300)));
+        merge(new PushPullState(1, Map.of(), List.of(), 1, List.of(), 1)); // the events of the first state are the past
         merge(new PushPullState(
                 9,
                 Map.of(),

@@ -95,10 +95,11 @@ class SnapshotFileTest {
         }
     }
 
-    @Test
-    void differentSpellingsReadTheSame() throws IOException {
+    @ParameterizedTest
+    @ValueSource(strings = {"\r\n\r\n  \r\n", "\r"})
+    void differentSpellingsReadTheSame(String lineEnd) throws IOException {
         String text = new String(whole(), UTF_8);
-        Files.writeString(path, "\uFEFF\n" + text.replace("\n", "\r\n\r\n  \r\n"));
+        Files.writeString(path, "\uFEFF\n" + text.replace("\n", lineEnd));
         try (RecordedLog log = new RecordedLog()) {
             assertThat(saved()).isEqualTo(LINES[LINES.length - 1][1]);
             assertThat(log.messages()).isEmpty();
