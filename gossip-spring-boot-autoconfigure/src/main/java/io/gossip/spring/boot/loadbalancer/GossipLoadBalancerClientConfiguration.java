@@ -1,19 +1,14 @@
 package io.gossip.spring.boot.loadbalancer;
 
-import io.gossip.serf.Serf;
-import io.gossip.spring.boot.discovery.CatalogView;
 import io.gossip.spring.boot.discovery.Registries;
 import io.gossip.spring.boot.loadbalancer.internal.Ranking;
 import org.springframework.beans.factory.BeanFactoryUtils;
 import org.springframework.beans.factory.ListableBeanFactory;
-import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.annotation.AnnotatedBeanDefinition;
 import org.springframework.beans.factory.config.BeanDefinition;
 import org.springframework.beans.factory.support.AbstractBeanDefinition;
 import org.springframework.beans.factory.support.BeanDefinitionRegistry;
 import org.springframework.beans.factory.support.RootBeanDefinition;
-import org.springframework.cloud.client.discovery.DiscoveryClient;
-import org.springframework.cloud.client.discovery.ReactiveDiscoveryClient;
 import org.springframework.cloud.loadbalancer.annotation.LoadBalancerClientConfiguration;
 import org.springframework.cloud.loadbalancer.core.ServiceInstanceListSupplier;
 import org.springframework.cloud.loadbalancer.support.LoadBalancerClientFactory;
@@ -39,9 +34,7 @@ import org.springframework.core.type.AnnotationMetadata;
 @Import(GossipLoadBalancerClientConfiguration.AfterAllOthers.class)
 public class GossipLoadBalancerClientConfiguration {
 
-    static ServiceInstanceListSupplier supplier(
-            ConfigurableApplicationContext context,
-            Ranking ranking) {
+    static ServiceInstanceListSupplier supplier(ConfigurableApplicationContext context, Ranking ranking) {
         Environment environment = context.getEnvironment();
         Registries registries = Registries.of(context);
         // Each filter selects from the result of the previous one. A hint is an explicit request, a zone only a
