@@ -4,9 +4,11 @@ import io.gossip.memberlist.MemberlistMetrics;
 import io.gossip.micrometer.MemberGauges;
 import io.gossip.serf.Serf;
 import io.gossip.spring.boot.GossipAutoConfiguration;
+import io.gossip.spring.boot.GossipBuilderCustomizer;
 import io.gossip.spring.boot.GossipProperties;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tags;
+import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
@@ -16,6 +18,8 @@ import org.springframework.boot.micrometer.metrics.autoconfigure.MetricsAutoConf
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Lazy;
+import org.springframework.core.Ordered;
+import org.springframework.core.annotation.Order;
 
 /** Registers the node's meters. {@code management.metrics.enable.gossip=false} disables them, as for all meters. */
 @AutoConfiguration(
@@ -39,6 +43,13 @@ public final class GossipMetricsAutoConfiguration {
     @ConditionalOnMissingBean
     MemberlistMetrics gossipMetrics(NodeMeters meters, MeterRegistry registry) {
         return meters.register(registry);
+    }
+
+    /** Metrics of the application may record meters as well. */
+    @Bean
+    @Order(Ordered.HIGHEST_PRECEDENCE)
+    GossipBuilderCustomizer gossipMetricsRelay(NodeMeters meters, ObjectProvider<MemberlistMetrics> metrics) {
+        return builder -> metrics.ifAvailable(target -> builder.metrics(meters.holdBack(target)));
     }
 
     @Bean

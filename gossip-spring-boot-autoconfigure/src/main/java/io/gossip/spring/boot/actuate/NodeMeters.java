@@ -21,7 +21,7 @@ import org.springframework.core.Ordered;
 final class NodeMeters implements ApplicationListener<ContextRefreshedEvent>, Ordered, DisposableBean {
 
     private final ApplicationContext context;
-    private @Nullable MicrometerMetrics meters;
+    private @Nullable MemberlistMetrics meters;
     private @Nullable MetricsRelay relay;
     private boolean started;
 
@@ -31,12 +31,17 @@ final class NodeMeters implements ApplicationListener<ContextRefreshedEvent>, Or
 
     /** Registers the meters, and returns what the node reports to. */
     MemberlistMetrics register(MeterRegistry registry) {
-        MicrometerMetrics registered = new MicrometerMetrics(registry, Tags.empty());
-        synchronized (this) {
-            meters = registered;
-            relay = new MetricsRelay(registered, !started);
-            return relay;
+        return holdBack(new MicrometerMetrics(registry, Tags.empty()));
+    }
+
+    /** Returns what the node reports to instead of the given meters, which may be the application's own. */
+    synchronized MemberlistMetrics holdBack(MemberlistMetrics target) {
+        if (target instanceof MetricsRelay) {
+            return target;
         }
+        meters = target;
+        relay = new MetricsRelay(target, !started);
+        return relay;
     }
 
     /** Also receives the events of child contexts, which may start first. */

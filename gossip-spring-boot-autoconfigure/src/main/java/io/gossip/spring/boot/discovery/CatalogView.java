@@ -4,6 +4,7 @@ import io.gossip.discovery.Catalog;
 import io.gossip.discovery.ServiceCatalog;
 import io.gossip.runtime.LogLimiter;
 import io.gossip.runtime.Printable;
+import io.gossip.spring.boot.internal.NonBlockingThreads;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;

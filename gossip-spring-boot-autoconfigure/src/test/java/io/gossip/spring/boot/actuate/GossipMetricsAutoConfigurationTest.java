@@ -132,6 +132,27 @@ class GossipMetricsAutoConfigurationTest {
                 });
     }
 
+    @Test
+    void holdsBackTheApplicationsOwnMetricsAsWell() {
+        WatchedRegistry registry = new WatchedRegistry();
+        registry.released.countDown();
+        Counter accepted = registry.counter("own.accepted");
+        withoutRegistry
+                .withBean(MeterRegistry.class, () -> registry)
+                .withBean(MemberlistMetrics.class, () -> new MemberlistMetrics() {
+                    @Override
+                    public void aliveAccepted() {
+                        accepted.increment();
+                    }
+                })
+                .withUserConfiguration(EarlyChildContext.class)
+                .run(context -> {
+                    assertThat(context.getBean(EarlyChildContext.class).countedEarly)
+                            .isFalse();
+                    await().until(() -> accepted.count() > 0);
+                });
+    }
+
     /** Like a bean that calls a service: the load balancer has a child context for each. */
     static class EarlyChildContext {
 

@@ -89,17 +89,6 @@ public final class Connectivity {
     }
 
     /**
-     * Whether tests of an instance tell anything.
-     *
-     * @param instance an instance of any registry
-     * @return false after a test without a result, until a call fails
-     */
-    public boolean isTestable(ServiceInstance instance) {
-        Accepted known = accepted.get(Address.of(instance));
-        return known == null || known.testable;
-    }
-
-    /**
      * Tests whether an instance accepts connections, and remembers it if it does.
      *
      * @param instance an instance of any registry
@@ -108,9 +97,10 @@ public final class Connectivity {
     public CompletableFuture<Result> test(ServiceInstance instance) {
         return tests.apply(Address.of(instance)).thenApply(result -> {
             if (result == Result.ACCEPTED) {
-                answered(instance);
-            } else if (result == Result.UNKNOWN) {
-                remember(Address.of(instance), false);
+                refused.remove(instance);
+            }
+            if (result != Result.REFUSED) {
+                remember(Address.of(instance), result == Result.ACCEPTED);
             }
             return result;
         });

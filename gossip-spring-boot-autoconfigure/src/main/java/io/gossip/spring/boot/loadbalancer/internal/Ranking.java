@@ -106,6 +106,16 @@ public final class Ranking {
     }
 
     /**
+     * Hides the ranking of an outer look-up.
+     *
+     * @param lookup asks a chain of suppliers
+     * @return the same look-up; its suppliers answer as usual
+     */
+    public static Mono<List<ServiceInstance>> removeFrom(Mono<List<ServiceInstance>> lookup) {
+        return lookup.contextWrite(context -> context.delete(Ranking.class));
+    }
+
+    /**
      * The ranking that was applied to a look-up.
      *
      * @param context the context of the look-up

@@ -115,10 +115,8 @@ final class RankingLoadBalancer implements ReactorServiceInstanceLoadBalancer {
             return false;
         }
         HttpHeaders headers = call.getHeaders();
-        if (headers != null && "websocket".equalsIgnoreCase(headers.getUpgrade())) {
-            return connectivity.isTestable(instance);
-        }
-        return !REPEATABLE.contains(call.getHttpMethod().name()) && connectivity.needsTest(instance);
+        boolean webSocket = headers != null && "websocket".equalsIgnoreCase(headers.getUpgrade());
+        return webSocket || (!REPEATABLE.contains(call.getHttpMethod().name()) && connectivity.needsTest(instance));
     }
 
     /** Keeps the instance unless another one does better: the client may reach it in another way, through a proxy. */

@@ -1,5 +1,6 @@
 package io.gossip.spring.boot.loadbalancer.retry;
 
+import io.gossip.spring.boot.internal.NonBlockingThreads;
 import io.gossip.spring.boot.loadbalancer.CallFailure;
 import io.gossip.spring.boot.loadbalancer.internal.Connectivity;
 import java.util.concurrent.CompletableFuture;
@@ -83,7 +84,7 @@ final class RefusedCalls {
      * thread-local values, such as the current user.
      */
     static <T> Mono<T> await(CompletableFuture<T> test) {
-        return Schedulers.isInNonBlockingThread()
+        return NonBlockingThreads.includeCurrent()
                 ? Mono.fromFuture(test, true).publishOn(Schedulers.parallel())
                 : Mono.just(test.join());
     }

@@ -50,20 +50,31 @@ final class RetryInterceptor implements BlockingLoadBalancerInterceptor {
         HttpHeaders headers = HttpHeaders.copyOf(request.getHeaders());
         Map<String, Object> attributes = new HashMap<>(request.getAttributes());
         return (changed, body) -> {
+            boolean failed = true;
             try {
-                return execution.execute(changed, body);
-            } catch (IOException | RuntimeException failure) {
+                ClientHttpResponse response = execution.execute(changed, body);
+                failed = isError(response);
+                return response;
+            } finally {
                 // What is unchanged may be read-only.
-                if (!request.getHeaders().equals(headers)) {
+                if (failed && !request.getHeaders().equals(headers)) {
                     request.getHeaders().clear();
                     request.getHeaders().addAll(headers);
                 }
-                if (!request.getAttributes().equals(attributes)) {
+                if (failed && !request.getAttributes().equals(attributes)) {
                     request.getAttributes().clear();
                     request.getAttributes().putAll(attributes);
                 }
-                throw failure;
             }
         };
+    }
+
+    /** Spring's retry can be told to repeat such calls. An unreadable status is left for the client to report. */
+    private static boolean isError(ClientHttpResponse response) {
+        try {
+            return response.getStatusCode().isError();
+        } catch (IOException | RuntimeException unreadable) {
+            return true;
+        }
     }
 }

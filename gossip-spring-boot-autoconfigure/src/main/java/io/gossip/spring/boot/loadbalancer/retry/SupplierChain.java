@@ -6,6 +6,8 @@ import io.gossip.spring.boot.loadbalancer.internal.Ranking;
 import java.lang.reflect.Field;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -15,10 +17,12 @@ import org.springframework.cloud.client.ServiceInstance;
 import org.springframework.cloud.client.loadbalancer.Request;
 import org.springframework.cloud.loadbalancer.core.CachingServiceInstanceListSupplier;
 import org.springframework.cloud.loadbalancer.core.DelegatingServiceInstanceListSupplier;
-import org.springframework.cloud.loadbalancer.core.HintBasedServiceInstanceListSupplier;
 import org.springframework.cloud.loadbalancer.core.NoopServiceInstanceListSupplier;
+import org.springframework.cloud.loadbalancer.core.RequestBasedStickySessionServiceInstanceListSupplier;
+import org.springframework.cloud.loadbalancer.core.SameInstancePreferenceServiceInstanceListSupplier;
 import org.springframework.cloud.loadbalancer.core.SelectedInstanceCallback;
 import org.springframework.cloud.loadbalancer.core.ServiceInstanceListSupplier;
+import org.springframework.cloud.loadbalancer.core.ZonePreferenceServiceInstanceListSupplier;
 import org.springframework.util.function.SingletonSupplier;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
@@ -26,18 +30,23 @@ import reactor.core.publisher.Mono;
 /**
  * The suppliers of one service, asked for the best instances for a call.
  *
- * <p>If all instances that the chain offers are bad, it is asked what it would offer if they did not exist. So no
- * supplier has to be known or skipped: a preference, such as a zone or a sticky session, gives way by itself, and a
- * restriction still holds.
+ * <p>If all instances that the chain offers are bad, it is asked again, with the {@link Ranking} applied below its
+ * preferences. A zone or a sticky session then gives way by itself, and no supplier is skipped, so every restriction
+ * still holds.
  *
- * <p>For that, the {@link Ranking} must apply below the suppliers. The chain of this library has a place for it. Spring
- * Cloud offers no way into other chains, so they get a {@link Gate} below each supplier by reflection, and only when a
- * call first needs it.
+ * <p>The chain of this library has a place for the ranking. Spring Cloud offers no way into other chains, so its own
+ * suppliers there get a new delegate by reflection, when a call first needs it. Suppliers of the application are never
+ * changed, and get their usual instances while one of the preferred ones is good: they may choose a shard by its position.
  */
 @SuppressWarnings("rawtypes") // as Spring Cloud declares Request
 final class SupplierChain {
 
     private static final Logger log = LoggerFactory.getLogger(SupplierChain.class);
+
+    private static final Set<Class<?>> PREFERENCES = Set.of(
+            ZonePreferenceServiceInstanceListSupplier.class,
+            SameInstancePreferenceServiceInstanceListSupplier.class,
+            RequestBasedStickySessionServiceInstanceListSupplier.class);
 
     private final SingletonSupplier<ServiceInstanceListSupplier> top;
     private final SingletonSupplier<ServiceInstanceListSupplier> rankable;
@@ -90,58 +99,109 @@ final class SupplierChain {
         return links;
     }
 
-    /** Stops at a hint, which is an explicit request but would give way like a preference. */
+    /** Goes up the chain, puts a gate below each preference, and a bypass around each cache above one. */
     private ServiceInstanceListSupplier withGates() {
         List<ServiceInstanceListSupplier> links = links();
         if (links.stream().anyMatch(PreferredInstanceListSupplier.class::isInstance)) {
             return top.obtain();
         }
-        try {
-            Field delegate = DelegatingServiceInstanceListSupplier.class.getDeclaredField("delegate");
-            delegate.setAccessible(true);
-            for (int i = 0;
-                    i < links.size() - 1 && !(links.get(i) instanceof HintBasedServiceInstanceListSupplier);
-                    i++) {
-                delegate.set(links.get(i), new Gate(links.get(i + 1)));
+        ServiceInstanceListSupplier below = links.get(links.size() - 1);
+        boolean gated = false;
+        for (int i = links.size() - 2; i >= 0; i--) {
+            ServiceInstanceListSupplier link = links.get(i);
+            if (PREFERENCES.contains(link.getClass())) {
+                setDelegate(link, new Gate(link, below));
+                gated = true;
+            } else if (below instanceof Bypass && isSpringClouds(link)) {
+                setDelegate(link, below);
             }
+            below = gated && link instanceof CachingServiceInstanceListSupplier cache ? new Bypass(cache) : link;
+        }
+        return below;
+    }
+
+    private static boolean isSpringClouds(ServiceInstanceListSupplier supplier) {
+        return supplier.getClass().getPackageName().equals(ServiceInstanceListSupplier.class.getPackageName());
+    }
+
+    private static void setDelegate(ServiceInstanceListSupplier supplier, ServiceInstanceListSupplier delegate) {
+        try {
+            Field field = DelegatingServiceInstanceListSupplier.class.getDeclaredField("delegate");
+            field.setAccessible(true);
+            field.set(supplier, delegate);
         } catch (ReflectiveOperationException | RuntimeException e) {
             log.warn(
                     "Calls to {} stay with the instances that its suppliers prefer, even if those refuse connections: {}",
-                    top.obtain().getServiceId(),
+                    supplier.getServiceId(),
                     e.toString());
         }
-        return new Gate(top.obtain());
     }
 
-    /** Passes on the best instances of a supplier if the look-up has a ranking, and otherwise changes nothing. */
-    private static final class Gate extends DelegatingServiceInstanceListSupplier {
+    /** Asks its delegate as usual, unless the look-up has a ranking. */
+    private abstract static class Link extends DelegatingServiceInstanceListSupplier {
 
-        Gate(ServiceInstanceListSupplier delegate) {
+        Link(ServiceInstanceListSupplier delegate) {
             super(delegate);
         }
 
+        /** @param ask asks a supplier in the way that this one was asked */
+        abstract Flux<List<ServiceInstance>> ranked(
+                Ranking ranking, Function<ServiceInstanceListSupplier, Flux<List<ServiceInstance>>> ask);
+
         @Override
         public Flux<List<ServiceInstance>> get() {
-            return ranked(delegate.get());
+            return answer(ServiceInstanceListSupplier::get);
         }
 
         @Override
         public Flux<List<ServiceInstance>> get(Request request) {
-            return ranked(delegate.get(request));
+            return answer(supplier -> supplier.get(request));
         }
 
-        /** Bypasses a cache, which must neither answer for one call nor store what is ranked for it. */
-        private Flux<List<ServiceInstance>> ranked(Flux<List<ServiceInstance>> usual) {
+        private Flux<List<ServiceInstance>> answer(
+                Function<ServiceInstanceListSupplier, Flux<List<ServiceInstance>>> ask) {
+            Flux<List<ServiceInstance>> usual = ask.apply(delegate); // at once, since it may read thread-local values
             return Flux.deferContextual(context -> {
                 Ranking ranking = Ranking.in(context);
-                if (ranking == null) {
-                    return usual;
-                }
-                return (delegate instanceof CachingServiceInstanceListSupplier cache
-                                ? cache.getDelegate().get()
-                                : usual)
-                        .map(ranking::best);
+                return ranking == null ? usual : ranked(ranking, ask);
             });
+        }
+    }
+
+    /** Hides bad instances from a preference if it would offer no others. */
+    private static final class Gate extends Link {
+
+        private final ServiceInstanceListSupplier preference;
+
+        Gate(ServiceInstanceListSupplier preference, ServiceInstanceListSupplier delegate) {
+            super(delegate);
+            this.preference = preference;
+        }
+
+        @Override
+        Flux<List<ServiceInstance>> ranked(
+                Ranking ranking, Function<ServiceInstanceListSupplier, Flux<List<ServiceInstance>>> ask) {
+            return Ranking.removeFrom(first(() -> ask.apply(preference)))
+                    .flatMapMany(preferred -> preferred.stream().allMatch(ranking::avoids)
+                            ? ask.apply(delegate).map(ranking::best)
+                            : ask.apply(delegate));
+        }
+    }
+
+    /** Goes around a cache, which must neither answer for one call nor store what is ranked for it. */
+    private static final class Bypass extends Link {
+
+        private final CachingServiceInstanceListSupplier cache;
+
+        Bypass(CachingServiceInstanceListSupplier cache) {
+            super(cache);
+            this.cache = cache;
+        }
+
+        @Override
+        Flux<List<ServiceInstance>> ranked(
+                Ranking ranking, Function<ServiceInstanceListSupplier, Flux<List<ServiceInstance>>> ask) {
+            return cache.getDelegate().get();
         }
     }
 }

@@ -57,7 +57,6 @@ class ConnectivityTest {
         hosts.pass(Duration.ofDays(1));
 
         assertThat(connectivity.needsTest(one)).isFalse();
-        assertThat(connectivity.isTestable(one)).isFalse();
         assertThat(connectivity.isRefusing(one)).isFalse();
 
         connectivity.callFailed(one);

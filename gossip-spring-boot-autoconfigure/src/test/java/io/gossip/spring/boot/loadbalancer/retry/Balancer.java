@@ -29,6 +29,7 @@ final class Balancer {
     final Connectivity connectivity = hosts.connectivity(true);
     final RefusedCalls calls = new RefusedCalls(connectivity);
     final HttpHeaders headers = new HttpHeaders();
+    final LinkedMultiValueMap<String, String> cookies = new LinkedMultiValueMap<>();
     private final RankingLoadBalancer balancer;
 
     Balancer(ServiceInstanceListSupplier supplier) {
@@ -52,11 +53,7 @@ final class Balancer {
 
     Mono<Integer> choice(String method) {
         RequestData call = new RequestData(
-                HttpMethod.valueOf(method),
-                URI.create("http://inventory/"),
-                headers,
-                new LinkedMultiValueMap<>(),
-                Map.of());
+                HttpMethod.valueOf(method), URI.create("http://inventory/"), headers, cookies, Map.of());
         return balancer.choose(new DefaultRequest<>(new RequestDataContext(call, "")))
                 .map(response -> response.getServer().getPort());
     }

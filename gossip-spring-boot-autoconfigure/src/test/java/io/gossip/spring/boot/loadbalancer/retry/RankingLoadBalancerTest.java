@@ -79,9 +79,13 @@ class RankingLoadBalancerTest {
 
     @Test
     void testsTheInstanceOfEveryWebSocket() {
-        balancer.connectivity.answered(instance(1));
-        balancer.hosts.accepting.add(2);
         balancer.headers.setUpgrade("WebSocket");
+        balancer.hosts.silent.add(1);
+        assertThat(balancer.choose("GET")).isEqualTo(1);
+        balancer.connectivity.answered(instance(1));
+
+        balancer.hosts.silent.clear();
+        balancer.hosts.accepting.add(2);
 
         assertThat(balancer.choose("GET")).isEqualTo(2);
     }

@@ -3,9 +3,12 @@ package io.gossip.spring.boot.loadbalancer.retry;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.netty.util.concurrent.FastThreadLocalThread;
 import java.net.ConnectException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -88,6 +91,29 @@ class RefusedCallsTest {
         call(balancer, "GET", () -> true);
 
         assertThat(ports).containsExactly(1, 3, 2);
+    }
+
+    @Test
+    void aNettyThreadDoesNotWaitForATest() throws Exception {
+        CompletableFuture<String> test = new CompletableFuture<>();
+        CompletableFuture<Mono<String>> returned = new CompletableFuture<>();
+
+        new FastThreadLocalThread(() -> returned.complete(RefusedCalls.await(test))).start();
+
+        Mono<String> result = returned.get(10, TimeUnit.SECONDS);
+        test.complete("accepted");
+        assertThat(result.block()).isEqualTo("accepted");
+    }
+
+    @Test
+    void aCallStaysOnAThreadThatMayWaitForATest() {
+        CompletableFuture<String> test =
+                new CompletableFuture<String>().completeOnTimeout("accepted", 10, TimeUnit.MILLISECONDS);
+
+        assertThat(RefusedCalls.await(test)
+                        .map(result -> Thread.currentThread())
+                        .block())
+                .isSameAs(Thread.currentThread());
     }
 
     private void call(Balancer balancer, String method, BooleanSupplier bodyIsIntact) {

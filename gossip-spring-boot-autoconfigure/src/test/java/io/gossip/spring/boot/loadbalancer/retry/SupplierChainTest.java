@@ -22,6 +22,7 @@ import org.springframework.cloud.loadbalancer.config.LoadBalancerZoneConfig;
 import org.springframework.cloud.loadbalancer.core.CachingServiceInstanceListSupplier;
 import org.springframework.cloud.loadbalancer.core.DelegatingServiceInstanceListSupplier;
 import org.springframework.cloud.loadbalancer.core.HintBasedServiceInstanceListSupplier;
+import org.springframework.cloud.loadbalancer.core.RequestBasedStickySessionServiceInstanceListSupplier;
 import org.springframework.cloud.loadbalancer.core.RetryAwareServiceInstanceListSupplier;
 import org.springframework.cloud.loadbalancer.core.ServiceInstanceListSupplier;
 import org.springframework.cloud.loadbalancer.core.WeightedServiceInstanceListSupplier;
@@ -48,10 +49,10 @@ class SupplierChainTest {
                 named("filter above the zone", version(zone(all()))),
                 named("cache below", version(zone(cache(all())))),
                 named("cache above", cache(version(zone(all())))),
-                named("cache in between", version(cache(zone(all())))),
+                named("cache in between", new RetryAwareServiceInstanceListSupplier(cache(zone(version(all()))))),
+                named("hints above", hints(zone(version(all())))),
                 named("Spring's retry", new RetryAwareServiceInstanceListSupplier(zone(version(cache(all()))))),
-                named("weights", new WeightedServiceInstanceListSupplier(zone(version(all())))),
-                named("own preference", version(own(all(), list -> list.subList(0, Math.min(2, list.size()))))));
+                named("weights", new WeightedServiceInstanceListSupplier(zone(version(all())))));
     }
 
     @ParameterizedTest
@@ -76,14 +77,45 @@ class SupplierChainTest {
 
     @Test
     void aHintHoldsEvenIfItsInstanceIsDead() {
-        LoadBalancerClientFactory factory = mock();
-        when(factory.getProperties(any())).thenReturn(new LoadBalancerProperties());
-        Balancer balancer = new Balancer(
-                new RetryAwareServiceInstanceListSupplier(new HintBasedServiceInstanceListSupplier(all(), factory)));
+        Balancer balancer = new Balancer(hints(zone(all())));
         balancer.headers.set("X-SC-LB-Hint", "canary");
         balancer.hosts.killed.add("node-1");
 
         assertThat(choices(balancer)).containsOnly(1);
+    }
+
+    @Test
+    void leavesAStickySessionWhoseInstanceIsDeadButNotItsZone() {
+        Balancer balancer =
+                new Balancer(new RequestBasedStickySessionServiceInstanceListSupplier(zone(all()), factory()));
+        balancer.cookies.add("sc-lb-instance-id", "i2");
+        assertThat(choices(balancer)).containsOnly(2);
+
+        balancer.hosts.killed.add("node-2");
+        assertThat(choices(balancer)).containsOnly(1);
+    }
+
+    @Test
+    void aCallNeverMovesToAnotherShard() {
+        UnaryOperator<List<ServiceInstance>> firstShard = list -> list.subList(0, 1);
+        for (ServiceInstanceListSupplier chain :
+                List.of(own(all(), firstShard), own(zone(all()), firstShard), zone(own(all(), firstShard)))) {
+            Balancer balancer = new Balancer(chain);
+            balancer.hosts.killed.add("node-1");
+
+            assertThat(choices(balancer)).containsOnly(1);
+        }
+    }
+
+    @Test
+    void neverChangesASupplierOfTheApplication() {
+        ServiceInstanceListSupplier below = cache(zone(all()));
+        DelegatingServiceInstanceListSupplier chain = own(below, list -> list);
+        Balancer balancer = new Balancer(chain);
+        balancer.hosts.killed.addAll(List.of("node-1", "node-2"));
+
+        assertThat(choices(balancer)).isNotEmpty();
+        assertThat(chain.getDelegate()).isSameAs(below);
     }
 
     @Test
@@ -105,6 +137,16 @@ class SupplierChainTest {
         return new ZonePreferenceServiceInstanceListSupplier(delegate, new LoadBalancerZoneConfig("near"));
     }
 
+    private static ServiceInstanceListSupplier hints(ServiceInstanceListSupplier delegate) {
+        return new HintBasedServiceInstanceListSupplier(delegate, factory());
+    }
+
+    private static LoadBalancerClientFactory factory() {
+        LoadBalancerClientFactory factory = mock();
+        when(factory.getProperties(any())).thenReturn(new LoadBalancerProperties());
+        return factory;
+    }
+
     private static ServiceInstanceListSupplier cache(ServiceInstanceListSupplier delegate) {
         return new CachingServiceInstanceListSupplier(delegate, new ConcurrentMapCacheManager());
     }
@@ -118,7 +160,7 @@ class SupplierChainTest {
                         .toList());
     }
 
-    private static ServiceInstanceListSupplier own(
+    private static DelegatingServiceInstanceListSupplier own(
             ServiceInstanceListSupplier below, UnaryOperator<List<ServiceInstance>> filter) {
         return new DelegatingServiceInstanceListSupplier(below) {
             @Override
