@@ -116,7 +116,8 @@ public final class Connectivity {
     public CompletableFuture<Boolean> confirmRefusal(ServiceInstance instance) {
         return test(instance).thenApply(result -> {
             if (result != Result.ACCEPTED) {
-                refused(instance);
+                callFailed(instance);
+                refused.add(instance);
             }
             return result != Result.ACCEPTED;
         });
@@ -154,16 +155,6 @@ public final class Connectivity {
      */
     public void callFailed(ServiceInstance instance) {
         accepted.remove(Address.of(instance));
-    }
-
-    /**
-     * Records that an instance refuses connections.
-     *
-     * @param instance an instance of any registry
-     */
-    public void refused(ServiceInstance instance) {
-        callFailed(instance);
-        refused.add(instance);
     }
 
     private void remember(Address address, boolean testable) {

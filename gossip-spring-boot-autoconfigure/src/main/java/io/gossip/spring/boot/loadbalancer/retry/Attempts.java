@@ -21,6 +21,7 @@ final class Attempts {
     private static final Set<String> IDEMPOTENT = Set.of("GET", "HEAD", "OPTIONS", "TRACE", "PUT", "DELETE");
 
     private final boolean idempotent;
+    private final boolean mayChangeThread;
     private final Set<Address> tried = new HashSet<>();
     private @Nullable ServiceInstance last;
     private Mono<Boolean> hasUntried = Mono.just(false);
@@ -28,7 +29,22 @@ final class Attempts {
 
     /** @param method the HTTP method of the call */
     Attempts(String method) {
+        this(method, false);
+    }
+
+    private Attempts(String method, boolean mayChangeThread) {
         this.idempotent = IDEMPOTENT.contains(method);
+        this.mayChangeThread = mayChangeThread;
+    }
+
+    /** For the WebFlux gateway, whose filters find all that belongs to a call in its exchange. */
+    static Attempts onAnyThread(String method) {
+        return new Attempts(method, true);
+    }
+
+    /** Whether the first attempt may go on in another thread, where later filters see other thread-local values. */
+    boolean mayChangeThread() {
+        return mayChangeThread;
     }
 
     /**

@@ -19,6 +19,8 @@ import org.springframework.cloud.gateway.filter.ReactiveLoadBalancerClientFilter
 import org.springframework.cloud.gateway.server.mvc.handler.HandlerFunctionDefinition;
 import org.springframework.cloud.loadbalancer.annotation.LoadBalancerClients;
 import org.springframework.cloud.loadbalancer.core.DelegatingServiceInstanceListSupplier;
+import org.springframework.cloud.loadbalancer.core.RandomLoadBalancer;
+import org.springframework.cloud.loadbalancer.core.RoundRobinLoadBalancer;
 import org.springframework.cloud.loadbalancer.support.LoadBalancerClientFactory;
 import org.springframework.cloud.openfeign.loadbalancer.FeignBlockingLoadBalancerClient;
 import org.springframework.context.annotation.Bean;
@@ -38,7 +40,7 @@ import org.springframework.web.reactive.function.client.WebClient;
 @ConditionalOnSetting("gossip.loadbalancer.retry-refused")
 @LoadBalancerClients(defaultConfiguration = RetryClientConfiguration.class)
 @RegisterReflection(
-        classes = DelegatingServiceInstanceListSupplier.class,
+        classes = {DelegatingServiceInstanceListSupplier.class, RoundRobinLoadBalancer.class, RandomLoadBalancer.class},
         memberCategories = MemberCategory.ACCESS_DECLARED_FIELDS)
 public final class GossipRetryAutoConfiguration {
 

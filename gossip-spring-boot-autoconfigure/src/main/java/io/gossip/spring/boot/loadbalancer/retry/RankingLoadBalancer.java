@@ -2,11 +2,11 @@ package io.gossip.spring.boot.loadbalancer.retry;
 
 import static java.util.function.Predicate.not;
 
+import io.gossip.spring.boot.internal.NonBlockingThreads;
 import io.gossip.spring.boot.loadbalancer.internal.Address;
 import io.gossip.spring.boot.loadbalancer.internal.ConnectionTests.Result;
 import io.gossip.spring.boot.loadbalancer.internal.Connectivity;
 import io.gossip.spring.boot.loadbalancer.internal.Ranking;
-import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -77,8 +77,9 @@ final class RankingLoadBalancer implements ReactorServiceInstanceLoadBalancer {
         }
         Set<Address> tried = attempts == null ? Set.of() : attempts.tried();
         return ranked(chosen, request, ranking.after(tried))
-                .flatMap(instance ->
-                        needsTest(instance, request) ? tested(instance, request, tried) : Mono.just(instance))
+                .flatMap(instance -> needsTest(instance, request) && canWait(attempts)
+                        ? tested(instance, request, tried)
+                        : Mono.just(instance))
                 .map(instance -> {
                     if (attempts != null) {
                         attempts.add(
@@ -119,26 +120,31 @@ final class RankingLoadBalancer implements ReactorServiceInstanceLoadBalancer {
         return webSocket || (!REPEATABLE.contains(call.getHttpMethod().name()) && connectivity.needsTest(instance));
     }
 
-    /** Keeps the instance unless another one does better: the client may reach it in another way, through a proxy. */
+    /** On an event loop, waiting for a test moves the call to another thread. */
+    private static boolean canWait(@Nullable Attempts attempts) {
+        return !NonBlockingThreads.includeCurrent() || (attempts != null && attempts.mayChangeThread());
+    }
+
+    /**
+     * Keeps the instance unless another one does better, and does not avoid it for other calls: the client may reach it
+     * in another way, through a proxy.
+     */
     private Mono<ServiceInstance> tested(ServiceInstance instance, Request request, Set<Address> tried) {
         return suppliers
                 .hasChoice()
                 .filter(choice -> choice)
-                .flatMap(choice -> firstNotRefusing(instance, request, new HashSet<>(tried), new ArrayList<>()))
+                .flatMap(choice -> firstNotRefusing(instance, request, new HashSet<>(tried)))
                 .defaultIfEmpty(instance);
     }
 
-    private Mono<ServiceInstance> firstNotRefusing(
-            ServiceInstance instance, Request request, Set<Address> tried, List<ServiceInstance> refusing) {
+    private Mono<ServiceInstance> firstNotRefusing(ServiceInstance instance, Request request, Set<Address> tried) {
         return RefusedCalls.await(connectivity.test(instance)).flatMap(result -> {
             if (result != Result.REFUSED) {
-                refusing.forEach(connectivity::refused);
                 return Mono.just(instance);
             }
-            refusing.add(instance);
             tried.add(Address.of(instance));
-            return refusing.size() < MOST_TESTS
-                    ? untried(request, tried).flatMap(next -> firstNotRefusing(next, request, tried, refusing))
+            return tried.size() < MOST_TESTS
+                    ? untried(request, tried).flatMap(next -> firstNotRefusing(next, request, tried))
                     : Mono.empty();
         });
     }

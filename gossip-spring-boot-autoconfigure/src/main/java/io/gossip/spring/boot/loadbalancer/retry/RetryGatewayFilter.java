@@ -50,7 +50,8 @@ final class RetryGatewayFilter implements GlobalFilter, Ordered {
         Attempts attempts = (Attempts) exchange.getAttributes()
                 .computeIfAbsent(
                         Attempts.class.getName(),
-                        name -> new Attempts(exchange.getRequest().getMethod().name()));
+                        name -> Attempts.onAnyThread(
+                                exchange.getRequest().getMethod().name()));
         return calls.repeat(
                 attempts, () -> !read.get() && !exchange.getResponse().isCommitted(), Mono.defer(() -> {
                     exchange.getAttributes().put(GATEWAY_REQUEST_URL_ATTR, url);

@@ -12,12 +12,10 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.cloud.client.ServiceInstance;
 import org.springframework.cloud.client.loadbalancer.Request;
 import org.springframework.cloud.loadbalancer.core.CachingServiceInstanceListSupplier;
 import org.springframework.cloud.loadbalancer.core.DelegatingServiceInstanceListSupplier;
-import org.springframework.cloud.loadbalancer.core.NoopServiceInstanceListSupplier;
 import org.springframework.cloud.loadbalancer.core.RequestBasedStickySessionServiceInstanceListSupplier;
 import org.springframework.cloud.loadbalancer.core.SameInstancePreferenceServiceInstanceListSupplier;
 import org.springframework.cloud.loadbalancer.core.SelectedInstanceCallback;
@@ -51,8 +49,8 @@ final class SupplierChain {
     private final SingletonSupplier<ServiceInstanceListSupplier> top;
     private final SingletonSupplier<ServiceInstanceListSupplier> rankable;
 
-    SupplierChain(ObjectProvider<ServiceInstanceListSupplier> suppliers) {
-        this.top = SingletonSupplier.of(() -> suppliers.getIfAvailable(NoopServiceInstanceListSupplier::new));
+    SupplierChain(Supplier<ServiceInstanceListSupplier> chain) {
+        this.top = SingletonSupplier.of(chain);
         this.rankable = SingletonSupplier.of(this::withGates);
     }
 

@@ -83,7 +83,7 @@ class ConnectivityTest {
     void avoidsNothingIfLearningIsOff() {
         Connectivity forgetful = hosts.connectivity(false);
         hosts.killed.add("node-1");
-        forgetful.refused(one);
+        forgetful.confirmRefusal(one);
 
         assertThat(forgetful.isRefusing(one)).isFalse();
     }

@@ -8,7 +8,6 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.IntStream;
-import org.springframework.beans.factory.support.StaticListableBeanFactory;
 import org.springframework.cloud.client.ServiceInstance;
 import org.springframework.cloud.client.loadbalancer.DefaultRequest;
 import org.springframework.cloud.client.loadbalancer.DefaultResponse;
@@ -35,8 +34,7 @@ final class Balancer {
     Balancer(ServiceInstanceListSupplier supplier) {
         balancer = new RankingLoadBalancer(
                 request -> supplier.get(request).next().map(all -> new DefaultResponse(all.get(0))),
-                new SupplierChain(new StaticListableBeanFactory(Map.of("supplier", supplier))
-                        .getBeanProvider(ServiceInstanceListSupplier.class)),
+                new SupplierChain(() -> supplier),
                 new Ranking(connectivity::isRefusing, instance -> suspected.contains(instance.getPort())),
                 connectivity,
                 calls);

@@ -14,6 +14,8 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import reactor.core.publisher.Mono;
+import reactor.core.scheduler.Schedulers;
 
 class RankingLoadBalancerTest {
 
@@ -25,13 +27,28 @@ class RankingLoadBalancerTest {
         balancer.hosts.accepting.add(3);
 
         assertThat(balancer.choose(method)).isEqualTo(3);
-        assertThat(balancer.connectivity.isRefusing(instance(1))).isTrue();
+        assertThat(balancer.choose("GET")).as("its client may use a proxy").isEqualTo(1);
     }
 
     @Test
     void doesNotTestForACallThatCanBeRepeated() {
         assertThat(balancer.choose("GET")).isEqualTo(1);
         assertThat(balancer.hosts.tested).isEmpty();
+    }
+
+    @Test
+    void onlyTheGatewayLeavesAnEventLoopForATest() {
+        balancer.hosts.accepting.add(2);
+        Mono<Integer> onEventLoop = Mono.defer(() -> balancer.choice("POST")).subscribeOn(Schedulers.parallel());
+
+        assertThat(balancer.calls
+                        .repeat(new Attempts("POST"), () -> true, onEventLoop)
+                        .block())
+                .isEqualTo(1);
+        assertThat(balancer.calls
+                        .repeat(Attempts.onAnyThread("POST"), () -> true, onEventLoop)
+                        .block())
+                .isEqualTo(2);
     }
 
     @Test

@@ -1,0 +1,61 @@
+package io.gossip.spring.boot.loadbalancer.retry;
+
+import static io.gossip.spring.boot.loadbalancer.internal.FakeHosts.instance;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.gossip.spring.boot.loadbalancer.internal.Connectivity;
+import io.gossip.spring.boot.loadbalancer.internal.FakeHosts;
+import io.gossip.spring.boot.loadbalancer.internal.Ranking;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.springframework.beans.factory.support.StaticListableBeanFactory;
+import org.springframework.cloud.client.loadbalancer.DefaultRequest;
+import org.springframework.cloud.loadbalancer.core.RandomLoadBalancer;
+import org.springframework.cloud.loadbalancer.core.ReactorServiceInstanceLoadBalancer;
+import org.springframework.cloud.loadbalancer.core.RoundRobinLoadBalancer;
+import org.springframework.cloud.loadbalancer.support.ServiceInstanceListSuppliers;
+import reactor.core.publisher.Mono;
+
+class BalancerWrapperTest {
+
+    private final FakeHosts hosts = new FakeHosts();
+    private final Connectivity connectivity = hosts.connectivity(true);
+    private final BalancerWrapper wrapper = new BalancerWrapper(new StaticListableBeanFactory(Map.of(
+            "connectivity",
+            connectivity,
+            "ranking",
+            new Ranking(connectivity::isRefusing, instance -> false),
+            "calls",
+            new RefusedCalls(connectivity),
+            "supplier",
+            ServiceInstanceListSuppliers.from("inventory", instance(1), instance(2), instance(3)))));
+
+    static Stream<ReactorServiceInstanceLoadBalancer> balancersWithTwoOfTheInstances() {
+        var two = ServiceInstanceListSuppliers.toProvider("inventory", instance(1), instance(2));
+        return Stream.of(new RoundRobinLoadBalancer(two, "inventory"), new RandomLoadBalancer(two, "inventory"));
+    }
+
+    @ParameterizedTest
+    @MethodSource("balancersWithTwoOfTheInstances")
+    void keepsTheClassAndTheInstancesOfABalancer(ReactorServiceInstanceLoadBalancer balancer) {
+        hosts.killed.add("node-1");
+
+        var wrapped = (ReactorServiceInstanceLoadBalancer) wrapper.postProcessAfterInitialization(balancer, "balancer");
+
+        assertThat(wrapped).isInstanceOf(balancer.getClass());
+        for (int call = 0; call < 50; call++) {
+            assertThat(wrapped.choose(new DefaultRequest<>()).block().getServer())
+                    .isEqualTo(instance(2));
+        }
+    }
+
+    @Test
+    void leavesABalancerOfTheApplicationAlone() {
+        ReactorServiceInstanceLoadBalancer own = request -> Mono.empty();
+
+        assertThat(wrapper.postProcessAfterInitialization(own, "balancer")).isSameAs(own);
+    }
+}
