@@ -3,6 +3,7 @@ package io.gossip.spring.boot.discovery;
 import io.gossip.GossipNode;
 import io.gossip.serf.Serf;
 import io.gossip.spring.boot.GossipAutoConfiguration;
+import io.gossip.spring.boot.internal.SpringTests;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.BeanPostProcessor;
@@ -52,7 +53,7 @@ public final class GossipDiscoveryClientAutoConfiguration {
                                 members.getObject(),
                                 serf.getObject()::members,
                                 ((CompositeDiscoveryClient) bean).getDiscoveryClients(),
-                                !InjectedClients.isTest(beans))
+                                !SpringTests.isTest(beans))
                         : bean;
             }
         };

@@ -3,6 +3,7 @@ package io.gossip.spring.boot.discovery;
 import io.gossip.GossipNode;
 import io.gossip.serf.Serf;
 import io.gossip.spring.boot.GossipAutoConfiguration;
+import io.gossip.spring.boot.internal.SpringTests;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.BeanPostProcessor;
@@ -55,7 +56,7 @@ public final class GossipReactiveDiscoveryClientAutoConfiguration {
                                 members.getObject(),
                                 serf.getObject()::members,
                                 ((ReactiveCompositeDiscoveryClient) bean).getDiscoveryClients(),
-                                !InjectedClients.isTest(beans))
+                                !SpringTests.isTest(beans))
                         : bean;
             }
         };

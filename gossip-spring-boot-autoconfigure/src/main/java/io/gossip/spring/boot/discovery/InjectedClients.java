@@ -1,9 +1,9 @@
 package io.gossip.spring.boot.discovery;
 
 import io.gossip.serf.Serf;
+import io.gossip.spring.boot.internal.SpringTests;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
-import org.springframework.beans.factory.BeanFactory;
 import org.springframework.cloud.client.discovery.DiscoveryClient;
 import org.springframework.cloud.client.discovery.ReactiveDiscoveryClient;
 import org.springframework.context.ApplicationContext;
@@ -11,20 +11,12 @@ import org.springframework.context.ApplicationContext;
 /** Leads balanced calls to the discovery client that the application injects, or to the mock or spy in its place. */
 final class InjectedClients {
 
-    /** Every context of Spring's test support has this bean; see the package {@code test}. */
-    private static final String BEAN_OF_TESTS = "gossipVirtualMembers";
-
     private InjectedClients() {}
-
-    /** Whether Spring's test support runs the application. */
-    static boolean isTest(BeanFactory beans) {
-        return beans.containsBean(BEAN_OF_TESTS);
-    }
 
     static Registries registries(ApplicationContext context) {
         CatalogView members = context.getBean(CatalogView.class);
         Serf serf = context.getBean(Serf.class);
-        DiscoveryClient replaced = isTest(context) ? replaced(context) : null;
+        DiscoveryClient replaced = SpringTests.isTest(context) ? replaced(context) : null;
         if (replaced != null) {
             return new Registries(members, serf::members, List.of(OtherRegistry.ofTest(replaced)));
         }

@@ -7,6 +7,7 @@ import io.gossip.spring.boot.GossipAutoConfiguration;
 import io.gossip.spring.boot.GossipProperties;
 import io.gossip.spring.boot.discovery.CatalogView;
 import io.gossip.spring.boot.discovery.PreferredInstances;
+import io.gossip.spring.boot.internal.SpringTests;
 import io.gossip.spring.boot.loadbalancer.internal.ConnectionTests;
 import io.gossip.spring.boot.loadbalancer.internal.Connectivity;
 import io.gossip.spring.boot.loadbalancer.internal.Ranking;
@@ -47,11 +48,11 @@ public final class GossipLoadBalancerAutoConfiguration {
     }
 
     @Bean
-    Connectivity gossipConnectivity(Serf serf, GossipProperties properties) {
+    Connectivity gossipConnectivity(Serf serf, GossipProperties properties, BeanFactory beans) {
         return new Connectivity(
                 properties.loadbalancer().learnFromCalls(),
                 serf.processWatch(),
-                new ConnectionTests()::test,
+                new ConnectionTests(SpringTests.isTest(beans))::test,
                 System::nanoTime);
     }
 

@@ -11,6 +11,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
 
 /**
  * Finds out whether an instance accepts connections, by opening one and closing it without sending anything. The
@@ -34,13 +35,23 @@ public final class ConnectionTests {
 
     private static final int TIMEOUT_MILLIS = 500;
 
+    private static final Pattern LOOPBACK = Pattern.compile("(?i)localhost|127\\.[0-9.]+|\\[[0:]+:1]");
+
     /** Has at most one task for each instance. */
     private final Executor threads = DaemonThreadFactory.executor("gossip-connection-test", 8, Integer.MAX_VALUE);
 
     private final Map<Address, CompletableFuture<Result>> running = new ConcurrentHashMap<>();
 
-    /** Creates the object; threads exist only while there are tests. */
-    public ConnectionTests() {}
+    private final boolean loopbackOnly;
+
+    /**
+     * Creates the object; threads exist only while there are tests.
+     *
+     * @param loopbackOnly true in an application's tests, which make up the addresses of other hosts
+     */
+    public ConnectionTests(boolean loopbackOnly) {
+        this.loopbackOnly = loopbackOnly;
+    }
 
     /**
      * Begins a test, or joins the one that is running for this address.
@@ -49,6 +60,9 @@ public final class ConnectionTests {
      * @return completes normally within half a second; shared, so it must not be cancelled
      */
     public CompletableFuture<Result> test(Address address) {
+        if (loopbackOnly && !LOOPBACK.matcher(address.host()).matches()) {
+            return CompletableFuture.completedFuture(Result.UNKNOWN);
+        }
         CompletableFuture<Result> test = new CompletableFuture<>();
         CompletableFuture<Result> earlier = running.putIfAbsent(address, test);
         if (earlier != null) {
