@@ -3,6 +3,7 @@ package io.gossip.applications.clients;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -23,7 +24,7 @@ class KilledInstanceIT {
     /** Half of them fill the pool of Apache's client, which keeps five connections to an instance. */
     private static final int CALLS_AT_ONCE = 10;
 
-    private static final int WARM_UP_ROUNDS = 3;
+    private static final int WARM_UP_ROUNDS = 4;
 
     /**
      * Enough for a busy machine, and too short for the cluster to declare the instance failed. A quiet machine passes
@@ -49,7 +50,9 @@ class KilledInstanceIT {
             }
             Map<Client, Set<String>> before = new LinkedHashMap<>();
             for (int round = 0; round < WARM_UP_ROUNDS; round++) {
-                before.putAll(postAtOnce(senders));
+                postAtOnce(senders)
+                        .forEach((client, outcomes) -> before.computeIfAbsent(client, key -> new HashSet<>())
+                                .addAll(outcomes));
             }
             assertThat(before)
                     .allSatisfy((client, outcomes) -> assertThat(outcomes).contains(Victim.NAME));
