@@ -153,6 +153,9 @@ final class Watch implements WatchStream.Listener {
             stream = null;
             doubt.raise();
             connect();
+        } else if (!refused && doubt.mayTryAgain()) {
+            stream = null;
+            connect();
         } else {
             doubt.attemptFailed(refused);
             connectLater();
@@ -181,8 +184,10 @@ final class Watch implements WatchStream.Listener {
         private Timer nextPing = NO_TIMER;
         private @Nullable Timer patience;
         private boolean overdue;
+        private boolean triedAgain;
 
         void raise() {
+            triedAgain = false;
             raised = true;
             overdue = false;
             since = loop.nanoTime();
@@ -205,6 +210,13 @@ final class Watch implements WatchStream.Listener {
             if (raised && patience == null) {
                 patience = loop.schedule(patienceNanos(), lastLookTask);
             }
+        }
+
+        /** Once: a dying process closes its sockets one after another, so the first new connection may be accepted. */
+        boolean mayTryAgain() {
+            boolean may = raised && !overdue && !triedAgain;
+            triedAgain = true;
+            return may;
         }
 
         void attemptFailed(boolean refused) {

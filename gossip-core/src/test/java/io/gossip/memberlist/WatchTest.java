@@ -35,6 +35,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
@@ -81,6 +82,15 @@ class WatchTest {
             endProcess();
             listen(member.host, (connection, bytes) -> connection.close());
             within(ofMillis(50), () -> watch.isGone("n2"));
+        }
+
+        @Test
+        void isGoneWithoutWaitingIfItsPortClosesAMomentAfterItsConnections() {
+            open();
+            endProcess();
+            AtomicReference<Transport> port = new AtomicReference<>();
+            port.set(listen(member.host, (connection, bytes) -> port.get().close(() -> {})));
+            within(ofMillis(20), () -> watch.isGone("n2"));
         }
 
         @Test
@@ -479,8 +489,9 @@ class WatchTest {
     }
 
     /** Accepts every stream at an address, and ignores packets. */
-    private void listen(String host, BiConsumer<Connection, ByteBuffer> onBytes) {
-        cluster.net.bind(host, 7946).start(new Transport.Handler() {
+    private Transport listen(String host, BiConsumer<Connection, ByteBuffer> onBytes) {
+        Transport transport = cluster.net.bind(host, 7946);
+        transport.start(new Transport.Handler() {
             @Override
             public void packetReceived(InetSocketAddress source, ByteBuffer packet) {}
 
@@ -500,6 +511,7 @@ class WatchTest {
                 };
             }
         });
+        return transport;
     }
 
     private static Ping holdPing(String name) {
