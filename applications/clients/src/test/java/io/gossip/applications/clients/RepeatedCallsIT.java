@@ -12,6 +12,7 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.springframework.http.HttpMethod;
 
 /**
  * One of two instances fails. Whatever the client, a call that is not idempotent reaches one instance at most, and a
@@ -75,8 +76,14 @@ class RepeatedCallsIT {
             assertThat(faulty.isListening())
                     .as("%s: the fault is yet to come", cell)
                     .isFalse();
-        } else {
+        } else if (cell.method().equals(HttpMethod.GET)) {
             caller.awaitAvoiding(faulty, cell.service());
+        } else if (cell.fault() != Fault.STALE_CONNECTION) {
+            // A test connection moves these calls without any refused call. Round robin alone would fail two.
+            assertThat(outcomes.values())
+                    .as("%s: the answers", cell)
+                    .filteredOn(healthy.name()::equals)
+                    .hasSizeGreaterThanOrEqualTo(CALLS - 1);
         }
     }
 
