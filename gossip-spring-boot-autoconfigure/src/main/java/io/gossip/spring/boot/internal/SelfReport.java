@@ -1,0 +1,74 @@
+package io.gossip.spring.boot.internal;
+
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import org.springframework.cloud.client.ServiceInstance;
+
+/**
+ * What an instance tells its callers about itself, in its metadata. A value that cannot be read counts as missing.
+ *
+ * @param unhealthy whether its health check fails
+ * @param failing whether it answers its calls with errors
+ * @param warmth the percentage of its share that it takes while it warms up, from 1 to 100
+ * @param weight its share in relation to the other instances; 0 asks for no calls
+ * @param hintedOnly whether it takes only calls whose hint asks for it
+ */
+public record SelfReport(boolean unhealthy, boolean failing, int warmth, int weight, boolean hintedOnly) {
+
+    /** Metadata that is {@code true} while the health check fails. */
+    public static final String UNHEALTHY = "gossip-unhealthy";
+
+    /** Metadata that is {@code true} while the instance answers with errors. */
+    public static final String FAILING = "gossip-failing";
+
+    /** Metadata with the percentage during a warm-up. */
+    public static final String WARMTH = "gossip-warmth";
+
+    /** Metadata that is {@code true} for an instance that calls must ask for. */
+    public static final String HINTED_ONLY = "gossip-hinted-only";
+
+    /** Metadata with the weight, named as in Spring Cloud LoadBalancer. */
+    public static final String WEIGHT = "weight";
+
+    /** The report of an instance that says nothing. */
+    public static final SelfReport NONE = new SelfReport(false, false, 100, 1, false);
+
+    /**
+     * Reads the report of an instance.
+     *
+     * @param instance an instance of any registry
+     * @return its report
+     */
+    public static SelfReport of(ServiceInstance instance) {
+        Map<String, String> metadata = instance.getMetadata();
+        return metadata == null ? NONE : of(metadata);
+    }
+
+    /**
+     * Reads a report.
+     *
+     * @param metadata the metadata of an instance, or the tags of a member
+     * @return the report
+     */
+    public static SelfReport of(Map<String, String> metadata) {
+        return new SelfReport(
+                isTrue(metadata.get(UNHEALTHY)),
+                isTrue(metadata.get(FAILING)),
+                number(metadata.get(WARMTH), 1, 100, NONE.warmth),
+                number(metadata.get(WEIGHT), 0, Integer.MAX_VALUE, NONE.weight),
+                isTrue(metadata.get(HINTED_ONLY)));
+    }
+
+    private static boolean isTrue(@Nullable String value) {
+        return value != null && Boolean.parseBoolean(value.strip());
+    }
+
+    private static int number(@Nullable String value, int least, int most, int otherwise) {
+        try {
+            int number = value == null ? otherwise : Integer.parseInt(value.strip());
+            return number >= least && number <= most ? number : otherwise;
+        } catch (NumberFormatException e) {
+            return otherwise;
+        }
+    }
+}
