@@ -7,6 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.ConfigurationProperties;
@@ -388,6 +389,11 @@ public record GossipProperties(
      * @param metadata Metadata of the service.
      * @param drainDelay How long to accept requests at shutdown after the node has announced its leave.
      * @param initialStatus Initial status of the service: UP, or OUT_OF_SERVICE until an operator changes it.
+     * @param health Health group that must be UP, or else callers prefer other instances. Also all, for all health
+     *     indicators, or none.
+     * @param reportErrors Whether to tell callers when several calls in a row have ended in a server error.
+     * @param warmUp How long the share of calls grows after the service is first offered; 0 means the full share at once.
+     * @param hintedOnly Whether to take only calls whose hint asks for this instance. Requires the metadata "hint".
      */
     public record Registration(
             @DefaultValue("true") boolean enabled,
@@ -398,7 +404,13 @@ public record GossipProperties(
             @Nullable Boolean secure,
             @DefaultValue Map<String, String> metadata,
             @DefaultValue("1s") Duration drainDelay,
-            @DefaultValue("UP") String initialStatus) {
+            @DefaultValue("UP") String initialStatus,
+            @DefaultValue("readiness") String health,
+            @DefaultValue("true") boolean reportErrors,
+            @DefaultValue("0s") Duration warmUp,
+            @DefaultValue("false") boolean hintedOnly) {
+
+        private static final String READINESS = "readiness";
 
         /**
          * Removes surrounding blanks and quotes.
@@ -412,6 +424,10 @@ public record GossipProperties(
          * @param metadata see above
          * @param drainDelay see above
          * @param initialStatus see above
+         * @param health see above
+         * @param reportErrors see above
+         * @param warmUp see above
+         * @param hintedOnly see above
          */
         @ConstructorBinding
         public Registration {
@@ -422,6 +438,46 @@ public record GossipProperties(
             String status = textOrNull(initialStatus);
             initialStatus =
                     status == null ? "UP" : status.toUpperCase(Locale.ROOT).replace('-', '_');
+            health = Objects.requireNonNullElse(textOrNull(health), READINESS);
+        }
+
+        /**
+         * Settings with the defaults for what an instance reports about itself. Kept for compatibility.
+         *
+         * @param enabled see above
+         * @param serviceName see above
+         * @param instanceId see above
+         * @param host see above
+         * @param port see above
+         * @param secure see above
+         * @param metadata see above
+         * @param drainDelay see above
+         * @param initialStatus see above
+         */
+        public Registration(
+                boolean enabled,
+                @Nullable String serviceName,
+                @Nullable String instanceId,
+                @Nullable String host,
+                @Nullable Integer port,
+                @Nullable Boolean secure,
+                Map<String, String> metadata,
+                Duration drainDelay,
+                String initialStatus) {
+            this(
+                    enabled,
+                    serviceName,
+                    instanceId,
+                    host,
+                    port,
+                    secure,
+                    metadata,
+                    drainDelay,
+                    initialStatus,
+                    READINESS,
+                    true,
+                    Duration.ZERO,
+                    false);
         }
 
         /**
@@ -432,7 +488,20 @@ public record GossipProperties(
          * @return new settings
          */
         public Registration with(@Nullable String id, Map<String, String> data) {
-            return new Registration(enabled, serviceName, id, host, port, secure, data, drainDelay, initialStatus);
+            return new Registration(
+                    enabled,
+                    serviceName,
+                    id,
+                    host,
+                    port,
+                    secure,
+                    data,
+                    drainDelay,
+                    initialStatus,
+                    health,
+                    reportErrors,
+                    warmUp,
+                    hintedOnly);
         }
 
         /**
@@ -469,9 +538,37 @@ public record GossipProperties(
      *     its process has ended. To notice that, the node keeps an idle connection to each member that is called.
      * @param retryRefused Whether to send a call to another instance if the chosen one refuses connections. A call
      *     that is not idempotent is still sent only once.
+     * @param avoidSick Whether to avoid instances whose calls fail, hang or are much slower than those of the others.
+     * @param useWeights Whether the metadata "weight" of an instance determines its share of the calls.
      */
     public record Loadbalancer(
             @DefaultValue("true") boolean avoidSuspected,
             @DefaultValue("true") boolean learnFromCalls,
-            @DefaultValue("true") boolean retryRefused) {}
+            @DefaultValue("true") boolean retryRefused,
+            @DefaultValue("true") boolean avoidSick,
+            @DefaultValue("false") boolean useWeights) {
+
+        /**
+         * Creates the settings.
+         *
+         * @param avoidSuspected see above
+         * @param learnFromCalls see above
+         * @param retryRefused see above
+         * @param avoidSick see above
+         * @param useWeights see above
+         */
+        @ConstructorBinding
+        public Loadbalancer {}
+
+        /**
+         * Settings that avoid sick instances and ignore weights. Kept for compatibility.
+         *
+         * @param avoidSuspected see above
+         * @param learnFromCalls see above
+         * @param retryRefused see above
+         */
+        public Loadbalancer(boolean avoidSuspected, boolean learnFromCalls, boolean retryRefused) {
+            this(avoidSuspected, learnFromCalls, retryRefused, true, false);
+        }
+    }
 }

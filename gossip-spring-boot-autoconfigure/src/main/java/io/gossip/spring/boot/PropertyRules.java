@@ -19,6 +19,7 @@ final class PropertyRules {
 
     private static final String KEY = "gossip.encryption.key";
     private static final String KEYRING_FILE = "gossip.encryption.keyring-file";
+    private static final String HINT = "hint";
 
     private static final List<String> INITIAL_STATUSES = List.of("UP", "OUT_OF_SERVICE");
 
@@ -59,6 +60,13 @@ final class PropertyRules {
         checkHost(registration.host());
         between("gossip.registration.port", registration.port(), 1, MAX_PORT);
         notNegative("gossip.registration.drain-delay", registration.drainDelay());
+        notNegative("gossip.registration.warm-up", registration.warmUp());
+        String hint =
+                registration.metadata().getOrDefault(HINT, properties.tags().getOrDefault(HINT, ""));
+        if (registration.hintedOnly() && hint.isEmpty()) {
+            throw new ConfigurationException(
+                    "gossip.registration.hinted-only", true, "false, unless gossip.registration.metadata.hint is set");
+        }
         if (!INITIAL_STATUSES.contains(registration.initialStatus())) {
             throw new ConfigurationException(
                     "gossip.registration.initial-status",
