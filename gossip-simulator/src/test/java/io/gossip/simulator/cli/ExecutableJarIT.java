@@ -24,7 +24,7 @@ class ExecutableJarIT {
     private Path directory;
 
     @Test
-    void theCommandOfTheReadmeRuns() throws Exception {
+    void theCommandOfTheManualRuns() throws Exception {
         Path page = directory.resolve("out.html");
         Output output = java(
                 "run",

@@ -7,16 +7,16 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 
-/** The program in the README is the one beside this test, so it compiles as it is shown. */
-class ReadmeTest {
+/** The program in {@code docs/java.md} is the one beside this test, so it compiles as it is shown. */
+class BillingTest {
 
-    private static final Path README = Path.of("..", "README.md");
+    private static final Path PAGE = Path.of("..", "docs", "java.md");
     private static final Path PROGRAM = Path.of("src", "test", "java", "io", "gossip", "example", "Billing.java");
 
     @Test
-    void readmeShowsTheWholeProgram() throws IOException {
+    void theManualShowsTheWholeProgram() throws IOException {
         String program = Files.readString(PROGRAM);
         String shown = program.substring(program.indexOf("import ")).strip();
-        assertThat(Files.readString(README)).contains("```java\n" + shown + "\n```");
+        assertThat(Files.readString(PAGE)).contains("```java\n" + shown + "\n```");
     }
 }
