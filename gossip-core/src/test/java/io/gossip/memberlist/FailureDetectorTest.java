@@ -97,6 +97,20 @@ class FailureDetectorTest {
     }
 
     @Test
+    void doubtsAboutAMemberThatAnswersReachNoOtherNode() {
+        Peer other = healthy("b", "c").get(1);
+        rig.failureDetector.start(0);
+
+        for (int i = 0; i < 600; i++) {
+            rig.failureDetector.probeNow("b");
+            rig.advanceMillis(100);
+            assertThat(rig.state("b")).isEqualTo(NodeState.ALIVE);
+        }
+
+        assertThat(other.heard).isNotEmpty().hasSameSizeAs(other.heard(Ping.class));
+    }
+
+    @Test
     void probesSuspects() {
         healthy("b");
         rig.membership.suspect(Say.suspect("b", 1, "c"));

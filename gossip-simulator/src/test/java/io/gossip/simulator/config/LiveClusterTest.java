@@ -191,4 +191,17 @@ class LiveClusterTest {
                 .contains("run --like http://" + host + "/protected ")
                 .doesNotContain("s3", "--user");
     }
+
+    @Test
+    void theReportContainsNoPassword() throws IOException {
+        Path report = folder.resolve("report.html");
+        CommandLine line = GossipSimulator.commandLine();
+        line.setOut(new PrintWriter(new StringWriter()));
+        String url = "http://ops:s3cr3t@" + host + "/protected";
+
+        assertThat(line.execute("run", "--like", url, "--user", CREDENTIALS, "-d", "1s", "--report", report.toString()))
+                .isZero();
+
+        assertThat(Files.readString(report)).contains(host + "/protected").doesNotContain("s3cr3t", CREDENTIALS);
+    }
 }

@@ -36,11 +36,7 @@ class GossipOperationsIT {
                 "--management.endpoints.web.exposure.include=gossip")) {
             ServiceCatalog catalog = application.getBean(ServiceCatalog.class);
             await().until(() -> catalog.instances("inventory").size() == 1);
-            RestClient endpoint = RestClient.builder()
-                    .baseUrl("http://127.0.0.1:" + application.getEnvironment().getProperty("local.server.port")
-                            + "/actuator/gossip")
-                    .defaultStatusHandler(status -> true, (request, response) -> {})
-                    .build();
+            RestClient endpoint = client(application, "/gossip");
 
             ResponseEntity<String> rotated = post(
                     endpoint,
@@ -51,7 +47,10 @@ class GossipOperationsIT {
             assertThat(output).contains("asked this node to install-key").doesNotContain(KEY, NEW_KEY);
 
             String leave = "{\"operation\":\"leave\"}";
-            for (MediaType simple : List.of(MediaType.TEXT_PLAIN, MediaType.APPLICATION_FORM_URLENCODED)) {
+            for (MediaType simple : List.of(
+                    MediaType.TEXT_PLAIN,
+                    MediaType.APPLICATION_FORM_URLENCODED,
+                    MediaType.parseMediaType("multipart/form-data;boundary=x"))) {
                 assertThat(post(endpoint, simple, leave).getStatusCode())
                         .as("websites can make a browser send %s", simple)
                         .isEqualTo(HttpStatus.UNSUPPORTED_MEDIA_TYPE);
@@ -70,6 +69,32 @@ class GossipOperationsIT {
             await().until(() -> catalog.instances("inventory").isEmpty());
             assertThat(endpoint.get().retrieve().body(String.class)).contains("\"state\":\"alive\"");
         }
+    }
+
+    @Test
+    void thePageAcceptsNoOperation() {
+        try (ConfigurableApplicationContext application = TestApplication.start(
+                "inventory",
+                0,
+                "--gossip.seeds=",
+                "--management.endpoint.gossip.access=unrestricted",
+                "--management.endpoint.gossippage.access=unrestricted",
+                "--management.endpoints.web.exposure.include=gossip,gossippage")) {
+            for (String path : List.of("/gossippage", "/gossippage/state")) {
+                assertThat(post(client(application, path), MediaType.APPLICATION_JSON, "{\"operation\":\"leave\"}")
+                                .getStatusCode())
+                        .as(path)
+                        .isEqualTo(HttpStatus.METHOD_NOT_ALLOWED);
+            }
+        }
+    }
+
+    private static RestClient client(ConfigurableApplicationContext application, String path) {
+        return RestClient.builder()
+                .baseUrl("http://127.0.0.1:" + application.getEnvironment().getProperty("local.server.port")
+                        + "/actuator" + path)
+                .defaultStatusHandler(status -> true, (request, response) -> {})
+                .build();
     }
 
     private static ResponseEntity<String> post(RestClient endpoint, MediaType type, String body) {
