@@ -47,6 +47,8 @@ class PropertyRulesTest {
         "leave-timeout, -1s, PT-1S, zero or longer",
         "registration.port, 0, 0, 1 to 65535",
         "registration.port, 65536, 65536, 1 to 65535",
+        "registration.warm-up, -1s, PT-1S, zero or longer",
+        "registration.hinted-only, true, true, 'false, unless gossip.registration.metadata.hint is set'",
         "registration.drain-delay, -1ms, PT-0.001S, zero or longer"
     })
     void rejectsInvalidValues(String property, String setTo, String value, String allowed) {
@@ -62,7 +64,7 @@ class PropertyRulesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"label", "encryption.keyring-file"})
+    @ValueSource(strings = {"label", "encryption.keyring-file", "ssl.bundle"})
     void rejectsAnEmptyValueIfTheDefaultWouldBeUnsafe(String property) {
         for (String value : List.of("", " ", "\"\"")) {
             GossipProperties properties = bind(Map.of("gossip." + property, value));
@@ -92,6 +94,12 @@ class PropertyRulesTest {
                 "registration.port",
                 "registration.secure",
                 "registration.drain-delay",
+                "registration.health",
+                "registration.report-errors",
+                "registration.warm-up",
+                "registration.hinted-only",
+                "loadbalancer.avoid-sick",
+                "loadbalancer.use-weights",
                 "registration.initial-status"
             })
     void anEmptyValueMeansTheDefault(String property) {

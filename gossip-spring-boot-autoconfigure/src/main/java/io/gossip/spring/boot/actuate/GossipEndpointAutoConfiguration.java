@@ -4,6 +4,7 @@ import io.gossip.GossipNode;
 import io.gossip.serf.Serf;
 import io.gossip.spring.boot.GossipAutoConfiguration;
 import io.gossip.spring.boot.GossipProperties;
+import io.gossip.spring.boot.internal.ServiceWeight;
 import io.gossip.spring.boot.registry.ServiceStatus;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -66,8 +67,11 @@ public final class GossipEndpointAutoConfiguration {
     @ConditionalOnAvailableEndpoint(endpoint = GossipEndpoint.class)
     @ConditionalOnProperty(name = "management.endpoint.gossip.access", havingValue = "unrestricted")
     GossipOperations gossipOperations(
-            Serf serf, GossipProperties properties, ObjectProvider<ServiceStatus> serviceStatus) {
-        return new GossipOperations(serf, properties, serviceStatus);
+            Serf serf,
+            GossipProperties properties,
+            ObjectProvider<ServiceStatus> serviceStatus,
+            ObjectProvider<ServiceWeight> serviceWeight) {
+        return new GossipOperations(serf, properties, serviceStatus, serviceWeight);
     }
 
     /**

@@ -11,6 +11,7 @@ import io.gossip.serf.QueryResult;
 import io.gossip.serf.Serf;
 import io.gossip.spring.boot.GossipPorts;
 import io.gossip.spring.boot.GossipProperties;
+import io.gossip.spring.boot.internal.ServiceWeight;
 import io.gossip.spring.boot.registry.ServiceStatus;
 import io.gossip.wire.Bytes;
 import java.util.List;
@@ -47,6 +48,8 @@ final class GossipOperations {
         REACHABILITY,
         /** Sets the status of the service of this application. */
         STATUS,
+        /** Sets the weight of the service of this application. */
+        WEIGHT,
         /** Replaces the encryption key of the cluster. */
         ROTATE_KEYS
     }
@@ -55,12 +58,18 @@ final class GossipOperations {
     private final GossipPorts ports;
     private final List<String> seeds;
     private final ObjectProvider<ServiceStatus> service;
+    private final ObjectProvider<ServiceWeight> serviceWeight;
 
-    GossipOperations(Serf serf, GossipProperties properties, ObjectProvider<ServiceStatus> service) {
+    GossipOperations(
+            Serf serf,
+            GossipProperties properties,
+            ObjectProvider<ServiceStatus> service,
+            ObjectProvider<ServiceWeight> serviceWeight) {
         this.serf = serf;
         this.ports = GossipPorts.of(properties);
         this.seeds = properties.seeds() == null ? List.of() : ports.withPort(properties.seeds());
         this.service = service;
+        this.serviceWeight = serviceWeight;
     }
 
     /**
@@ -71,6 +80,7 @@ final class GossipOperations {
      * @param prune for {@code force-leave}: whether all members forget the member at once
      * @param status for {@code status}: the new status
      * @param key for {@code rotate-keys}: the new key in base64
+     * @param weight for {@code weight}: the new weight
      * @return the result; status 400 and the reason as {@code error} if the operation is not possible
      */
     @WriteOperation
@@ -79,7 +89,8 @@ final class GossipOperations {
             @Nullable String node,
             @Nullable Boolean prune,
             @Nullable String status,
-            @Nullable String key) {
+            @Nullable String key,
+            @Nullable Integer weight) {
         try {
             Map<String, Object> result = switch (operation) {
                 case LEAVE -> leave();
@@ -87,6 +98,7 @@ final class GossipOperations {
                 case JOIN -> join(required("node", node));
                 case REACHABILITY -> reachability();
                 case STATUS -> setStatus(required("status", status));
+                case WEIGHT -> setWeight(required("weight", weight));
                 case ROTATE_KEYS -> rotateKeys(required("key", key));
             };
             return new WebEndpointResponse<>(new TreeMap<>(result));
@@ -103,7 +115,7 @@ final class GossipOperations {
                 Map.of("error", String.valueOf(reason.getMessage())), WebEndpointResponse.STATUS_BAD_REQUEST);
     }
 
-    private static String required(String name, @Nullable String value) {
+    private static <T> T required(String name, @Nullable T value) {
         if (value == null) {
             throw new IllegalArgumentException("'" + name + "' is missing");
         }
@@ -154,12 +166,21 @@ final class GossipOperations {
     }
 
     private Map<String, Object> setStatus(String status) {
-        ServiceStatus ours = service.getIfAvailable();
+        registered(service).set(status);
+        return Map.of();
+    }
+
+    private Map<String, Object> setWeight(int weight) {
+        registered(serviceWeight).set(weight);
+        return Map.of();
+    }
+
+    private static <T> T registered(ObjectProvider<T> part) {
+        T ours = part.getIfAvailable();
         if (ours == null) {
             throw new IllegalStateException("this application registers no service");
         }
-        ours.set(status);
-        return Map.of();
+        return ours;
     }
 
     private Map<String, Object> rotateKeys(String text) {

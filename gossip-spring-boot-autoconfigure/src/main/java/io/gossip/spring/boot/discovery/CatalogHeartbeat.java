@@ -5,6 +5,12 @@ import io.gossip.discovery.ServiceCatalog;
 import io.gossip.runtime.DaemonThreadFactory;
 import io.gossip.runtime.Subscription;
 import io.gossip.runtime.UserCode;
+import io.gossip.spring.boot.internal.ReportsChangedEvent;
+import io.gossip.spring.boot.internal.SelfReport;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.ThreadPoolExecutor.DiscardPolicy;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -31,8 +37,12 @@ import org.springframework.context.SmartLifecycle;
  * <p>Such listeners also read the services when the application is ready or registered, on the thread that starts it.
  * That reading may begin before a heartbeat and end after it, and so replace a newer copy. Therefore the heartbeat is
  * repeated after the listeners of these events.
+ *
+ * <p>If only the reports of instances about themselves have changed, a {@link ReportsChangedEvent} is published instead.
  */
 final class CatalogHeartbeat implements SmartLifecycle, DisposableBean {
+
+    private static final Set<String> REPORTS = Set.of(SelfReport.UNHEALTHY, SelfReport.FAILING, SelfReport.WARMTH);
 
     private final ServiceCatalog catalog;
     private final Function<Runnable, Subscription> membersChanged;
@@ -44,6 +54,10 @@ final class CatalogHeartbeat implements SmartLifecycle, DisposableBean {
     private final AtomicBoolean repeats = new AtomicBoolean();
     private Catalog announced = Catalog.EMPTY;
     private long changes;
+
+    /** Whether the members changed during the last heartbeat, so that its listeners may have read anything. */
+    private boolean overtaken;
+
     private volatile @Nullable Subscription subscription;
 
     /**
@@ -86,11 +100,43 @@ final class CatalogHeartbeat implements SmartLifecycle, DisposableBean {
         Catalog now = catalog.current();
         boolean nothingYet = changes == 0 && now.equals(Catalog.EMPTY);
         if (isRunning() && !nothingYet && (repeated || now != announced)) {
+            boolean onlyReports = !repeated && !overtaken && differOnlyInReports(announced, now);
             announced = now;
-            changes++;
-            listeners.run(
-                    "A listener for HeartbeatEvent", () -> context.publishEvent(new HeartbeatEvent(this, changes)));
+            if (onlyReports) {
+                listeners.run("A listener for all events", () -> context.publishEvent(new ReportsChangedEvent(this)));
+            } else {
+                changes++;
+                listeners.run(
+                        "A listener for HeartbeatEvent", () -> context.publishEvent(new HeartbeatEvent(this, changes)));
+                overtaken = !thread.getQueue().isEmpty();
+            }
+        } else {
+            overtaken = false;
         }
+    }
+
+    private static boolean differOnlyInReports(Catalog one, Catalog other) {
+        return !one.equals(other)
+                && one.services().equals(other.services())
+                && one.services().stream()
+                        .allMatch(service -> withoutReports(one, service).equals(withoutReports(other, service)));
+    }
+
+    private static List<?> withoutReports(Catalog catalog, String service) {
+        return catalog.instances(service).stream()
+                .map(instance -> {
+                    Map<String, String> metadata = new HashMap<>(instance.metadata());
+                    metadata.keySet().removeAll(REPORTS);
+                    return List.of(
+                            instance.instanceId(),
+                            instance.host(),
+                            instance.port(),
+                            instance.secure(),
+                            instance.member(),
+                            instance.suspected(),
+                            metadata);
+                })
+                .toList();
     }
 
     @Override

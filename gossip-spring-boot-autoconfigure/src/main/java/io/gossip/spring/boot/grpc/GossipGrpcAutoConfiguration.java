@@ -6,20 +6,24 @@ import io.gossip.serf.Serf;
 import io.gossip.spring.boot.GossipAutoConfiguration;
 import io.gossip.spring.boot.GossipProperties;
 import io.gossip.spring.boot.discovery.GossipDiscoveryClient;
+import io.gossip.spring.boot.internal.ServedCalls;
 import io.gossip.spring.boot.registry.GossipRegistration;
 import io.gossip.spring.boot.registry.GossipServiceRegistry;
 import io.gossip.spring.boot.registry.GossipServiceRegistryAutoConfiguration;
 import io.grpc.ManagedChannelBuilder;
 import io.grpc.NameResolverProvider;
+import io.grpc.ServerBuilder;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
+import org.springframework.boot.autoconfigure.condition.SearchStrategy;
 import org.springframework.cloud.client.ConditionalOnDiscoveryEnabled;
 import org.springframework.cloud.client.discovery.DiscoveryClient;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.grpc.client.GrpcChannelBuilderCustomizer;
+import org.springframework.grpc.server.ServerBuilderCustomizer;
 import org.springframework.grpc.server.lifecycle.GrpcServerStartedEvent;
 
 /** Service discovery for gRPC clients, and registration of gRPC servers. */
@@ -58,8 +62,14 @@ public final class GossipGrpcAutoConfiguration {
 
         @Bean
         <T extends ManagedChannelBuilder<T>> GrpcChannelBuilderCustomizer<T> gossipChannelBuilderCustomizer(
-                GossipNameResolverProvider provider) {
-            return (target, channel) -> channel.setNameResolverArg(GossipNameResolverProvider.OWNER, provider);
+                GossipNameResolverProvider provider, GossipProperties properties) {
+            return (target, channel) -> {
+                channel.setNameResolverArg(GossipNameResolverProvider.OWNER, provider);
+                if (properties.loadbalancer().avoidSick()) {
+                    LastCalls calls = new LastCalls(System::nanoTime);
+                    channel.setNameResolverArg(LastCalls.KEY, calls).intercept(calls);
+                }
+            };
         }
     }
 
@@ -73,6 +83,12 @@ public final class GossipGrpcAutoConfiguration {
                 GossipRegistration registration, GossipServiceRegistry registry, GossipProperties properties) {
             return new GrpcPortRegistration(
                     registration, registry, properties.registration().metadata());
+        }
+
+        @Bean
+        @ConditionalOnBean(value = ServedCalls.class, search = SearchStrategy.CURRENT)
+        <T extends ServerBuilder<T>> ServerBuilderCustomizer<T> gossipServerBuilderCustomizer(ServedCalls calls) {
+            return server -> server.intercept(new GrpcOutcomes(calls));
         }
     }
 }

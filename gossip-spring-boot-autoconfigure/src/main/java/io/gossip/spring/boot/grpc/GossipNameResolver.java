@@ -2,6 +2,7 @@ package io.gossip.spring.boot.grpc;
 
 import io.gossip.spring.boot.discovery.GossipServiceInstance;
 import io.gossip.spring.boot.discovery.PreferredInstances;
+import io.gossip.spring.boot.internal.SelfReport;
 import io.grpc.EquivalentAddressGroup;
 import io.grpc.NameResolver;
 import io.grpc.Status;
@@ -13,11 +14,14 @@ import java.net.SocketAddress;
 import java.net.UnknownHostException;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -30,7 +34,8 @@ import org.springframework.cloud.client.discovery.DiscoveryClient;
  *
  * <p>The port is read from the instance's metadata {@value #PORT}. Instances without it are not called, because their
  * own port may be that of a web server. Instances that have probably failed are left out while
- * {@linkplain PreferredInstances enough others remain}.
+ * {@linkplain PreferredInstances enough others remain}, and so are {@linkplain SickInstances sick ones}. Instances
+ * that take only calls with a hint are never called, because a channel has none.
  *
  * <p>Instances are looked up on a thread that may block, because other registries and DNS may block. Everything else
  * runs in the channel's synchronization context.
@@ -46,6 +51,9 @@ final class GossipNameResolver extends NameResolver {
      */
     static final int MOST_PROBES = 10;
 
+    /** How often the resolver looks whether the error of an avoided instance is {@linkplain LastCalls#MEMORY forgotten}. */
+    private static final int TRIAL_CHECK_SECONDS = 5;
+
     /**
      * Replaces addresses that must no longer be called. Neither an error nor an empty list does that: with
      * {@code round_robin}, gRPC keeps its connections after both. Transports reject this address without using the
@@ -60,9 +68,17 @@ final class GossipNameResolver extends NameResolver {
      * @param addresses the addresses to call, or why there are none
      * @param instances the instances to call, whether or not their hosts can be resolved
      * @param certain false if the instances could not be looked up
+     * @param withTrial whether an instance is failing, and has to be tried again later
      */
     private record Answer(
-            StatusOr<List<EquivalentAddressGroup>> addresses, List<ServiceInstance> instances, boolean certain) {
+            StatusOr<List<EquivalentAddressGroup>> addresses,
+            List<ServiceInstance> instances,
+            boolean certain,
+            boolean withTrial) {
+
+        static Answer none(String why, @Nullable Throwable cause) {
+            return new Answer(unavailable(why, cause), List.of(), cause == null, false);
+        }
 
         boolean withdrawsAnyOf(List<ServiceInstance> others) {
             return certain && !endpoints(instances).containsAll(endpoints(others));
@@ -83,11 +99,15 @@ final class GossipNameResolver extends NameResolver {
     private final SynchronizationContext channel;
     private final Executor blocking;
     private final Consumer<GossipNameResolver> whenShutDown;
+    private final Args args;
+    private final LastCalls lastCalls;
+    private final SickInstances sick;
 
     private @Nullable Listener2 listener;
     private long asked;
     private long answered;
     private @Nullable String reported;
+    private SynchronizationContext.@Nullable ScheduledHandle trial;
 
     /** The instances behind the addresses that gRPC has. */
     private List<ServiceInstance> given = List.of();
@@ -100,8 +120,7 @@ final class GossipNameResolver extends NameResolver {
      * @param client looks up the instances
      * @param avoided whether an instance is left out while enough others remain
      * @param probe probes the member with the given name
-     * @param channel the channel's synchronization context
-     * @param blocking runs tasks that may block
+     * @param args the channel's threads, and the results of its calls if they are recorded
      * @param whenShutDown called when the channel needs no more addresses
      */
     GossipNameResolver(
@@ -110,16 +129,19 @@ final class GossipNameResolver extends NameResolver {
             DiscoveryClient client,
             Predicate<ServiceInstance> avoided,
             Consumer<String> probe,
-            SynchronizationContext channel,
-            Executor blocking,
+            Args args,
             Consumer<GossipNameResolver> whenShutDown) {
         this.authority = authority;
         this.service = service;
         this.client = client;
         this.avoided = avoided;
         this.probe = probe;
-        this.channel = channel;
-        this.blocking = blocking;
+        this.args = args;
+        this.channel = args.getSynchronizationContext();
+        this.blocking = Objects.requireNonNull(args.getOffloadExecutor());
+        this.lastCalls =
+                Objects.requireNonNullElseGet(args.getArg(LastCalls.KEY), () -> new LastCalls(System::nanoTime));
+        this.sick = new SickInstances(service);
         this.whenShutDown = whenShutDown;
     }
 
@@ -131,6 +153,7 @@ final class GossipNameResolver extends NameResolver {
     @Override
     public void start(Listener2 listener) {
         this.listener = listener;
+        lastCalls.watch(Set.of(), this::servicesChanged);
         ask();
     }
 
@@ -166,6 +189,10 @@ final class GossipNameResolver extends NameResolver {
             return;
         }
         answered = question;
+        if (answer.withTrial && (trial == null || !trial.isPending())) {
+            trial = channel.schedule(
+                    this::ask, TRIAL_CHECK_SECONDS, TimeUnit.SECONDS, args.getScheduledExecutorService());
+        }
         if (answer.addresses.hasValue()) {
             given = answer.instances;
         } else if (answer.withdrawsAnyOf(given)) {
@@ -197,6 +224,9 @@ final class GossipNameResolver extends NameResolver {
     @Override
     public void shutdown() {
         listener = null;
+        if (trial != null) {
+            trial.cancel();
+        }
         whenShutDown.accept(this);
     }
 
@@ -205,25 +235,48 @@ final class GossipNameResolver extends NameResolver {
         try {
             instances = client.getInstances(service);
         } catch (RuntimeException failure) {
-            return new Answer(
-                    unavailable("The instances of the service '" + service + "' could not be looked up", failure),
-                    List.of(),
-                    false);
+            return Answer.none("The instances of the service '" + service + "' could not be looked up", failure);
         }
         if (instances.isEmpty()) {
-            return new Answer(
-                    unavailable(
-                            "No instance of the service '" + service
-                                    + "' is known. Check the name, and whether its instances are members of the same cluster",
-                            null),
-                    List.of(),
-                    true);
+            return Answer.none(
+                    "No instance of the service '" + service
+                            + "' is known. Check the name, and whether its instances are members of the same cluster",
+                    null);
         }
-        List<ServiceInstance> callable = instances.stream()
+        List<ServiceInstance> open = instances.stream()
+                .filter(instance -> !SelfReport.of(instance).hintedOnly())
+                .toList();
+        if (open.isEmpty()) {
+            return Answer.none("All instances of the service '" + service + "' take only calls with a hint", null);
+        }
+        List<ServiceInstance> callable = open.stream()
                 .filter(instance -> port(instance.getMetadata()) > 0)
                 .toList();
-        List<ServiceInstance> preferred = PreferredInstances.of(callable, avoided);
-        return new Answer(addresses(preferred), preferred, true);
+        Set<ServiceInstance> failing = failing(callable);
+        List<ServiceInstance> preferred =
+                sick.leaveOut(PreferredInstances.of(callable, avoided), callable.size(), avoided, failing::contains);
+        return new Answer(addresses(preferred), preferred, true, !failing.isEmpty());
+    }
+
+    /** The instances that report errors, and whose last call from this channel has failed. */
+    private Set<ServiceInstance> failing(List<ServiceInstance> instances) {
+        Map<SocketAddress, ServiceInstance> reporting = new HashMap<>();
+        for (ServiceInstance instance : instances) {
+            if (SelfReport.of(instance).failing()) {
+                try {
+                    socketAddresses(instance.getHost(), port(instance.getMetadata()))
+                            .forEach(address -> reporting.put(address, instance));
+                } catch (UnknownHostException unknown) {
+                    // It is not called anyway.
+                }
+            }
+        }
+        // Watch first, so that no error falls between the two steps.
+        lastCalls.watch(reporting.keySet(), this::servicesChanged);
+        return reporting.keySet().stream()
+                .filter(lastCalls::failed)
+                .map(reporting::get)
+                .collect(Collectors.toSet());
     }
 
     private StatusOr<List<EquivalentAddressGroup>> addresses(List<ServiceInstance> preferred) {

@@ -1,11 +1,11 @@
 package io.gossip.spring.boot.grpc;
 
 import io.gossip.spring.boot.discovery.PreferredInstances;
+import io.gossip.spring.boot.internal.ReportsChangedEvent;
 import io.grpc.NameResolver;
 import io.grpc.NameResolverProvider;
 import io.grpc.NameResolverRegistry;
 import java.net.URI;
-import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
@@ -17,8 +17,8 @@ import org.springframework.beans.factory.config.BeanFactoryPostProcessor;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.cloud.client.discovery.DiscoveryClient;
 import org.springframework.cloud.client.discovery.event.HeartbeatEvent;
-import org.springframework.context.ApplicationListener;
-import org.springframework.core.Ordered;
+import org.springframework.context.ApplicationEvent;
+import org.springframework.context.event.SmartApplicationListener;
 import org.springframework.util.function.SingletonSupplier;
 
 /**
@@ -29,7 +29,7 @@ import org.springframework.util.function.SingletonSupplier;
  * delegates to the provider of the channel's context ({@link #OWNER}).
  */
 final class GossipNameResolverProvider extends NameResolverProvider
-        implements BeanFactoryPostProcessor, ApplicationListener<HeartbeatEvent>, Ordered, DisposableBean {
+        implements BeanFactoryPostProcessor, SmartApplicationListener, DisposableBean {
 
     /** The provider of the channel's context, set on channels that Spring gRPC creates. */
     static final NameResolver.Args.Key<GossipNameResolverProvider> OWNER =
@@ -85,8 +85,7 @@ final class GossipNameResolverProvider extends NameResolverProvider
                 client.get(),
                 avoidSuspected.getAsBoolean() ? PreferredInstances::isSuspected : instance -> false,
                 probe,
-                args.getSynchronizationContext(),
-                Objects.requireNonNull(args.getOffloadExecutor()),
+                args,
                 resolvers::remove);
         resolvers.add(resolver);
         return resolver;
@@ -102,11 +101,14 @@ final class GossipNameResolverProvider extends NameResolverProvider
         return service;
     }
 
-    /**
-     * Every registry publishes this event when it has changes; the gossip cluster does so whenever a service changes.
-     */
+    /** Every registry publishes a heartbeat when it has changes; the gossip cluster does so whenever a service changes. */
     @Override
-    public void onApplicationEvent(HeartbeatEvent event) {
+    public boolean supportsEventType(Class<? extends ApplicationEvent> type) {
+        return HeartbeatEvent.class.isAssignableFrom(type) || type == ReportsChangedEvent.class;
+    }
+
+    @Override
+    public void onApplicationEvent(ApplicationEvent event) {
         resolvers.forEach(GossipNameResolver::servicesChanged);
     }
 

@@ -46,6 +46,8 @@ public final class GossipAutoServiceRegistration implements AutoServiceRegistrat
     /** The registrations of further children, whether they are registered yet or not. */
     private final Map<ApplicationContext, GossipRegistration> further = new ConcurrentHashMap<>();
 
+    private final Map<ApplicationContext, Reporting> reporting = new ConcurrentHashMap<>();
+
     /** Whether {@link #registration} has the name of an application that was registered. */
     private volatile boolean taken;
 
@@ -104,6 +106,7 @@ public final class GossipAutoServiceRegistration implements AutoServiceRegistrat
     /** Deregisters the application because its child context is closing. Another one may be registered afterwards. */
     void closed(ApplicationContext child) {
         further.remove(child);
+        stopReporting(child);
         GossipRegistration own = served.remove(child);
         if (own != null) {
             registry.deregister(own);
@@ -131,6 +134,17 @@ public final class GossipAutoServiceRegistration implements AutoServiceRegistrat
         return GossipProperties.of(Binder.get(child.getEnvironment())).registration();
     }
 
+    private GossipProperties.Registration settings(ApplicationContext application) {
+        return further.containsKey(application) ? settingsOf(application) : properties;
+    }
+
+    private void stopReporting(ApplicationContext application) {
+        Reporting ending = reporting.remove(application);
+        if (ending != null) {
+            ending.stop();
+        }
+    }
+
     private synchronized void register(ApplicationContext application) {
         GossipRegistration own = registrationOf(application);
         List<GossipRegistration> others = served.entrySet().stream()
@@ -142,6 +156,8 @@ public final class GossipAutoServiceRegistration implements AutoServiceRegistrat
             return;
         }
         if (isComplete(application, own, others)) {
+            stopReporting(application);
+            reporting.put(application, new Reporting(application, settings(application), own, registry));
             served.put(application, own);
             taken = true;
             context.publishEvent(new InstancePreRegisteredEvent(this, own));
@@ -162,8 +178,7 @@ public final class GossipAutoServiceRegistration implements AutoServiceRegistrat
     private boolean isComplete(
             ApplicationContext application, GossipRegistration own, List<GossipRegistration> others) {
         WebEndpoints web = WebEndpoints.of(application);
-        GossipProperties.Registration settings =
-                further.containsKey(application) ? settingsOf(application) : properties;
+        GossipProperties.Registration settings = settings(application);
         // A child context may have its own application name.
         String service = settings.serviceName() == null && own.getServiceId().equals(name(context))
                 ? name(application)
@@ -220,6 +235,7 @@ public final class GossipAutoServiceRegistration implements AutoServiceRegistrat
 
     @Override
     public void stop() {
+        reporting.keySet().forEach(this::stopReporting);
         // If the node leaves, its services are withdrawn with it; see GossipNodeLifecycle.
         if (!nodeLifecycle.isClosing()) {
             registry.deregister(registration);

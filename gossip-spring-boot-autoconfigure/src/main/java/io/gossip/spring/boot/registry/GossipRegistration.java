@@ -8,6 +8,7 @@ import java.net.NetworkInterface;
 import java.net.SocketException;
 import java.net.URI;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentSkipListMap;
 import org.jspecify.annotations.Nullable;
 import org.springframework.cloud.client.ServiceInstance;
@@ -43,6 +44,13 @@ public final class GossipRegistration implements Registration {
     private volatile boolean secure;
     private volatile String status = GossipServiceRegistry.UP;
     private volatile boolean ready = true;
+    private volatile Reported reported = new Reported();
+
+    /** Shared with a registration that replaces this one. */
+    private static final class Reported {
+        private final CompletableFuture<Void> firstOffer = new CompletableFuture<>();
+        private volatile @Nullable Map<String, String> report;
+    }
 
     /**
      * Creates a registration for a service whose port is known.
@@ -138,6 +146,32 @@ public final class GossipRegistration implements Registration {
 
     void ready(boolean accepts) {
         this.ready = accepts;
+    }
+
+    /**
+     * What the application reports about itself; null for a service that was registered in code. It is kept apart from
+     * the metadata, which belongs to the application.
+     */
+    @Nullable
+    Map<String, String> report() {
+        return reported.report;
+    }
+
+    void report(Map<String, String> newest) {
+        reported.report = newest;
+    }
+
+    /** Completes when the service is offered for the first time. */
+    CompletableFuture<Void> firstOffer() {
+        return reported.firstOffer;
+    }
+
+    /** Takes over what holds for the instance: the operator's status, and the report unless this has its own. */
+    void replaces(GossipRegistration older) {
+        status = older.status;
+        if (report() == null) {
+            reported = older.reported;
+        }
     }
 
     /** Whether both describe the same instance, so that one replaces the other. */

@@ -1,9 +1,13 @@
 package io.gossip.spring.boot.registry;
 
+import io.gossip.runtime.ConfigurationException;
 import io.gossip.serf.Member;
 import io.gossip.serf.Serf;
 import io.gossip.serf.SerfState;
+import io.gossip.serf.Tags;
+import io.gossip.serf.TagsTooLargeException;
 import io.gossip.spring.boot.TagBudget;
+import io.gossip.spring.boot.internal.SelfReport;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -43,6 +47,13 @@ public final class GossipServiceRegistry implements ServiceRegistry<GossipRegist
 
     private static final Set<String> STATUSES = Set.of(UP, OUT_OF_SERVICE, DOWN);
 
+    /** The entries of a report with the values that mean nothing, in the order in which they get room. */
+    private static final List<Map.Entry<String, String>> REPORTS = List.of(
+            Map.entry(SelfReport.HINTED_ONLY, "false"),
+            Map.entry(SelfReport.UNHEALTHY, "false"),
+            Map.entry(SelfReport.FAILING, "false"),
+            Map.entry(SelfReport.WARMTH, "100"));
+
     private static final Logger log = LoggerFactory.getLogger(GossipServiceRegistry.class);
 
     private final Serf serf;
@@ -54,8 +65,18 @@ public final class GossipServiceRegistry implements ServiceRegistry<GossipRegist
     private List<GossipRegistration> registered = List.of();
     private List<GossipRegistration> offered = List.of();
 
-    /** The tags of the services, as last written. */
+    private Offer offer = Offer.NONE;
+
+    /** The tags of the services and their reports, as last written. */
     private Map<String, String> written = Map.of();
+
+    /** Bytes that the tags may have with reports; fewer than the limit if the node's packets have proved too small. */
+    private int room = Tags.LIMIT;
+
+    /** The names of all tags that reports have had. One that was removed a moment ago may still be in the current tags. */
+    private final Set<String> reportTags = new HashSet<>();
+
+    private final Set<String> reportsWithoutRoom = new HashSet<>();
 
     /**
      * Creates a registry without services.
@@ -91,7 +112,7 @@ public final class GossipServiceRegistry implements ServiceRegistry<GossipRegist
         if (known < 0) {
             wanted.add(registration);
         } else {
-            registration.status(wanted.get(known).status());
+            registration.replaces(wanted.get(known));
             wanted.set(known, registration);
         }
         announce(wanted);
@@ -131,6 +152,31 @@ public final class GossipServiceRegistry implements ServiceRegistry<GossipRegist
             refresh();
         }
         log.info("Set the status of {} to {}", registration, wanted);
+    }
+
+    /** Announces a new weight, or changes nothing if that is not possible. */
+    synchronized void setWeight(GossipRegistration registration, int weight) {
+        if (weight < 0) {
+            throw new ConfigurationException(SelfReport.WEIGHT, weight, "0 or more");
+        }
+        int known = indexOf(registration, registered);
+        Map<String, String> metadata = (known < 0 ? registration : registered.get(known)).getMetadata();
+        String before = metadata.put(SelfReport.WEIGHT, Integer.toString(weight));
+        try {
+            refresh();
+        } catch (IllegalArgumentException tooLarge) {
+            metadata.compute(SelfReport.WEIGHT, (key, rejected) -> before);
+            throw tooLarge;
+        }
+        log.info("Set the weight of {} to {}", registration, weight);
+    }
+
+    /** Announces what an application reports about itself, as far as there is room, and nothing else that has changed. */
+    synchronized void report(GossipRegistration registration, Map<String, String> report) {
+        registration.report(report);
+        if (indexOf(registration, offered) >= 0) {
+            write(offer, serf.self().tags());
+        }
     }
 
     /** Normalizes the spelling of a status. */
@@ -207,8 +253,7 @@ public final class GossipServiceRegistry implements ServiceRegistry<GossipRegist
                         acceptsTraffic && service.isReady() && service.status().equals(UP))
                 .toList();
         self = serf.self();
-        Offer offer = Offer.of(nowOffered, reachable, self);
-        write(offer.tags(), self.tags());
+        write(Offer.of(nowOffered, reachable, self), self.tags());
         offer.instanceIds().forEach(GossipRegistration::listedAs);
         notIn(offered, nowOffered).forEach(service -> log.info("Offering {}", service));
         List<GossipRegistration> withdrawn = notIn(nowOffered, offered);
@@ -218,13 +263,15 @@ public final class GossipServiceRegistry implements ServiceRegistry<GossipRegist
         }
         registered = List.copyOf(wanted);
         offered = nowOffered;
+        offered.forEach(service -> service.firstOffer().complete(null));
     }
 
     private static List<GossipRegistration> notIn(List<GossipRegistration> some, List<GossipRegistration> others) {
         return others.stream().filter(service -> indexOf(service, some) < 0).toList();
     }
 
-    private void write(Map<String, String> tags, Map<String, String> current) {
+    private void write(Offer wanted, Map<String, String> current) {
+        Map<String, String> tags = new HashMap<>(wanted.tags());
         Map<String, String> changed = new HashMap<>(tags);
         // Restores shared tags that a service has replaced or that other code has removed.
         sharedTags.forEach((key, value) -> {
@@ -236,18 +283,59 @@ public final class GossipServiceRegistry implements ServiceRegistry<GossipRegist
         removed.removeAll(changed.keySet());
         Map<String, String> all = new TreeMap<>(current);
         all.keySet().removeAll(removed);
+        all.keySet().removeAll(reportTags);
         all.putAll(changed);
         TagBudget.check(all);
+        Map<String, String> reports = reportsThatFit(wanted, all);
+        reportTags.addAll(reports.keySet());
+        tags.putAll(reports);
+        changed.putAll(reports);
+        all.putAll(reports);
         // Tags that were written before may not be part of the current tags yet.
         boolean changes = !tags.equals(written) || !all.equals(current);
+        offer = wanted;
+        written = tags;
         if (changes && serf.state() == SerfState.ALIVE) {
             CompletableFuture<Void> unused = serf.changeTags(changed, removed).whenComplete((done, failure) -> {
-                if (failure != null && serf.state() == SerfState.ALIVE) {
+                if (failure instanceof ConfigurationException && !reports.isEmpty()) {
+                    writeLessThan(size(all));
+                } else if (failure != null && serf.state() == SerfState.ALIVE) {
                     log.warn("Could not announce the tags {}", changed, failure);
                 }
             });
         }
-        written = tags;
+    }
+
+    private synchronized void writeLessThan(int bytes) {
+        room = Math.min(room, bytes - 1);
+        write(offer, serf.self().tags());
+    }
+
+    private Map<String, String> reportsThatFit(Offer wanted, Map<String, String> others) {
+        Map<String, String> reports = new HashMap<>();
+        for (Map.Entry<String, String> entry : REPORTS) {
+            Map<String, String> report = wanted.reported(entry.getKey(), entry.getValue());
+            Map<String, String> all = new HashMap<>(others);
+            all.putAll(reports);
+            all.putAll(report);
+            if (report.isEmpty() || size(all) <= room) {
+                reports.putAll(report);
+            } else if (reportsWithoutRoom.add(entry.getKey())) {
+                log.warn(
+                        "Callers do not learn of the metadata {}, because the tags of this node have no room for it."
+                                + " Shorten gossip.tags or gossip.registration.metadata",
+                        entry.getKey());
+            }
+        }
+        return reports;
+    }
+
+    private static int size(Map<String, String> tags) {
+        try {
+            return Tags.encode(tags).length();
+        } catch (TagsTooLargeException e) {
+            return Integer.MAX_VALUE;
+        }
     }
 
     /** Makes the actuator respond with 400 instead of 500. */

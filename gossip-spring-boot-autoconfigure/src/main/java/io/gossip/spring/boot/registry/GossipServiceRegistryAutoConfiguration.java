@@ -7,12 +7,15 @@ import io.gossip.spring.boot.ConditionalOnSetting;
 import io.gossip.spring.boot.GossipAutoConfiguration;
 import io.gossip.spring.boot.GossipNodeLifecycle;
 import io.gossip.spring.boot.GossipProperties;
+import io.gossip.spring.boot.internal.ServedCalls;
+import io.gossip.spring.boot.internal.ServiceWeight;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnWebApplication;
 import org.springframework.boot.autoconfigure.condition.SearchStrategy;
 import org.springframework.cloud.client.serviceregistry.AutoServiceRegistrationAutoConfiguration;
 import org.springframework.cloud.client.serviceregistry.AutoServiceRegistrationProperties;
@@ -79,6 +82,11 @@ public final class GossipServiceRegistryAutoConfiguration {
         }
 
         @Bean
+        ServiceWeight gossipServiceWeight(GossipServiceRegistry registry, GossipRegistration registration) {
+            return weight -> registry.setWeight(registration, weight);
+        }
+
+        @Bean
         @Fallback
         @ConditionalOnMissingBean
         GossipAutoServiceRegistration gossipAutoServiceRegistration(
@@ -95,6 +103,37 @@ public final class GossipServiceRegistryAutoConfiguration {
                     cloudProperties.isRegisterManagement(),
                     nodeLifecycle,
                     context);
+        }
+
+        /** Each context has its own record, because each may be another service. */
+        @Configuration(proxyBeanMethods = false)
+        @ConditionalOnSetting("gossip.registration.report-errors")
+        static class Errors {
+
+            @Bean
+            ServedCalls gossipServedCalls() {
+                return new ServedCalls(System::nanoTime);
+            }
+
+            @Configuration(proxyBeanMethods = false)
+            @ConditionalOnWebApplication(type = ConditionalOnWebApplication.Type.SERVLET)
+            static class Servlet {
+
+                @Bean
+                ServletOutcomes gossipServletOutcomes(ServedCalls calls) {
+                    return new ServletOutcomes(calls);
+                }
+            }
+
+            @Configuration(proxyBeanMethods = false)
+            @ConditionalOnWebApplication(type = ConditionalOnWebApplication.Type.REACTIVE)
+            static class WebFlux {
+
+                @Bean
+                WebFluxOutcomes gossipWebFluxOutcomes(ServedCalls calls) {
+                    return new WebFluxOutcomes(calls);
+                }
+            }
         }
 
         /**

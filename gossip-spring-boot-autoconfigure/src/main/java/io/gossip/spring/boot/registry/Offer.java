@@ -5,6 +5,7 @@ import io.gossip.discovery.ServiceRegistration;
 import io.gossip.discovery.ServiceTags;
 import io.gossip.serf.Member;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -16,8 +17,14 @@ import java.util.TreeMap;
  *
  * @param tags the tags of the services
  * @param instanceIds the id under which other nodes list each service
+ * @param suffixes what follows the names of each service's tags, in the order of the services
  */
-record Offer(Map<String, String> tags, Map<GossipRegistration, String> instanceIds) {
+record Offer(
+        Map<String, String> tags,
+        Map<GossipRegistration, String> instanceIds,
+        Map<GossipRegistration, String> suffixes) {
+
+    static final Offer NONE = new Offer(Map.of(), Map.of(), Map.of());
 
     /**
      * Converts services to tags. If none is offered, the port and host of the first registered service are kept, so
@@ -38,17 +45,37 @@ record Offer(Map<String, String> tags, Map<GossipRegistration, String> instanceI
         List<ServiceInstance> listed = new ArrayList<>(ServiceTags.fromMember(
                 new Member(self.name(), self.address(), tags, self.status(), self.versions(), self.incarnation())));
         Map<GossipRegistration, String> ids = new LinkedHashMap<>();
+        Map<GossipRegistration, String> suffixes = new LinkedHashMap<>();
         for (GossipRegistration registration : offered) {
             ServiceInstance instance = take(registration.service(), self, listed);
             String suffix =
                     instance.instanceId().substring(self.name().length()).replaceFirst("^/", ".");
+            suffixes.put(registration, suffix);
             String chosen = registration.chosenId();
             if (chosen != null) {
                 tags.put(ServiceTags.ID + suffix, chosen);
             }
             ids.put(registration, chosen != null ? chosen : instance.instanceId());
         }
-        return new Offer(tags, ids);
+        return new Offer(tags, ids, suffixes);
+    }
+
+    /**
+     * The tags for one entry of the services' current reports. A tag without a suffix holds for all services, so another
+     * application has to contradict the first one. Metadata that the application sets itself takes precedence.
+     *
+     * @param neutral the value that means the same as none
+     */
+    Map<String, String> reported(String key, String neutral) {
+        Map<String, String> reported = new HashMap<>();
+        suffixes.forEach((service, suffix) -> {
+            Map<String, String> report = service.report();
+            if (report != null && (report.containsKey(key) || reported.containsKey(key))) {
+                reported.put(key + suffix, report.getOrDefault(key, neutral));
+            }
+        });
+        reported.keySet().removeAll(tags.keySet());
+        return reported;
     }
 
     private static ServiceInstance take(ServiceRegistration service, Member self, List<ServiceInstance> listed) {

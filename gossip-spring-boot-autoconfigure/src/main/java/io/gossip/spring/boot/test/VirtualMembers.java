@@ -12,6 +12,7 @@ import io.gossip.serf.MemberStatus;
 import io.gossip.serf.Serf;
 import io.gossip.serf.SerfConfig;
 import io.gossip.spring.boot.event.GossipEventPublisher;
+import io.gossip.spring.boot.internal.SelfReport;
 import io.gossip.virtual.VirtualNetwork;
 import io.gossip.wire.Address;
 import java.net.URI;
@@ -21,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
@@ -176,6 +178,29 @@ public final class VirtualMembers implements AutoCloseable {
     public void recover(Serf member) {
         resume(member);
         await(member, known -> known.status() == MemberStatus.ALIVE && !known.suspected());
+    }
+
+    /**
+     * Makes a member report that its health check fails. It stays listed, and callers avoid it while a healthy instance
+     * remains.
+     *
+     * @param member a member that was added here, and is running
+     */
+    public void makeUnhealthy(Serf member) {
+        resume(member);
+        CompletableFuture<Void> unused = member.changeTags(Map.of(SelfReport.UNHEALTHY, "true"), Set.of());
+        await(member, known -> known.tags().containsKey(SelfReport.UNHEALTHY));
+    }
+
+    /**
+     * Makes a member report that its health check succeeds again.
+     *
+     * @param member a member that was added here, and is running
+     */
+    public void makeHealthy(Serf member) {
+        resume(member);
+        CompletableFuture<Void> unused = member.changeTags(Map.of(), Set.of(SelfReport.UNHEALTHY));
+        await(member, known -> !known.tags().containsKey(SelfReport.UNHEALTHY));
     }
 
     private void resume(Serf member) {

@@ -12,6 +12,7 @@ import io.gossip.serf.Serf;
 import io.gossip.serf.SerfState;
 import io.gossip.spring.boot.GossipAutoConfiguration;
 import io.gossip.spring.boot.actuate.GossipOperations.Operation;
+import io.gossip.spring.boot.registry.GossipServiceRegistryAutoConfiguration;
 import io.gossip.spring.boot.registry.ServiceStatus;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -27,6 +28,7 @@ import org.springframework.boot.actuate.endpoint.web.WebEndpointResponse;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.convert.ApplicationConversionService;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.cloud.client.serviceregistry.AutoServiceRegistrationAutoConfiguration;
 import org.springframework.context.ApplicationContext;
 
 /** The operations on a cluster of two nodes: {@code a} belongs to the application, {@code b} is its seed. */
@@ -185,15 +187,41 @@ class GossipOperationsTest {
         assertThat(statuses).containsExactly("DOWN");
     }
 
+    @Test
+    void theWeightOfTheServiceIsSet() {
+        runner.withConfiguration(AutoConfigurations.of(
+                        AutoServiceRegistrationAutoConfiguration.class, GossipServiceRegistryAutoConfiguration.class))
+                .withPropertyValues("spring.application.name=billing", "gossip.registration.port=8080")
+                .run(context -> {
+                    GossipOperations operations = context.getBean(GossipOperations.class);
+                    assertThat(operations
+                                    .run(Operation.WEIGHT, null, null, null, null, -1)
+                                    .getBody())
+                            .containsEntry("error", "weight is -1, but must be 0 or more");
+                    assertThat(operations
+                                    .run(Operation.WEIGHT, null, null, null, null, null)
+                                    .getBody())
+                            .containsEntry("error", "'weight' is missing");
+
+                    assertThat(operations
+                                    .run(Operation.WEIGHT, null, null, null, null, 3)
+                                    .getStatus())
+                            .isEqualTo(200);
+                    await().untilAsserted(() -> assertThat(b.catalog().instances("billing"))
+                            .extracting(instance -> instance.metadata().get("weight"))
+                            .containsExactly("3"));
+                });
+    }
+
     private static WebEndpointResponse<Map<String, Object>> status(
             ApplicationContext context, @Nullable String status) {
-        return context.getBean(GossipOperations.class).run(Operation.STATUS, null, null, status, null);
+        return context.getBean(GossipOperations.class).run(Operation.STATUS, null, null, status, null, null);
     }
 
     /** Runs an operation; pruning is always requested. */
     private static WebEndpointResponse<Map<String, Object>> run(
             ApplicationContext context, Operation operation, @Nullable String node, @Nullable String key) {
-        return context.getBean(GossipOperations.class).run(operation, node, true, null, key);
+        return context.getBean(GossipOperations.class).run(operation, node, true, null, key, null);
     }
 
     private static void awaitBoth(ApplicationContext context) {

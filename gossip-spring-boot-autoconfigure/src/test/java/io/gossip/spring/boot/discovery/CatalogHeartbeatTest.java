@@ -7,6 +7,8 @@ import io.gossip.discovery.ServiceCatalog;
 import io.gossip.serf.Member;
 import io.gossip.serf.MemberStatus;
 import io.gossip.spring.boot.Members;
+import io.gossip.spring.boot.internal.ReportsChangedEvent;
+import io.gossip.spring.boot.internal.SelfReport;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -80,6 +82,48 @@ class CatalogHeartbeatTest {
         change(billing);
         await().untilAsserted(() ->
                 assertThat(beats).as("no event at the end of the leave").containsExactly(1L, 2L, 3L));
+    }
+
+    @Test
+    void aReportOfAnInstanceCausesNoHeartbeat() throws Exception {
+        List<Object> reports = new CopyOnWriteArrayList<>();
+        context.addApplicationListener(event -> {
+            if (event instanceof ReportsChangedEvent) {
+                reports.add(event);
+            }
+        });
+        heartbeat.start();
+        assertThat(looks.tryAcquire(5, TimeUnit.SECONDS)).isTrue();
+        change(billing);
+        change(billing, nothing);
+
+        for (String key : List.of(SelfReport.UNHEALTHY, SelfReport.FAILING, SelfReport.WARMTH)) {
+            change(billingWith(key));
+        }
+        await().until(() -> reports.size() == 3);
+        assertThat(beats).containsExactly(1L);
+
+        change(Members.suspected(billing));
+        change(Members.suspected(billingWith("version")));
+        await().untilAsserted(() -> assertThat(beats).containsExactly(1L, 2L, 3L));
+    }
+
+    /** The listener may have read the services while the instance was gone. */
+    @Test
+    void aReportDuringAHeartbeatCausesAnother() throws Exception {
+        heartbeat.start();
+        assertThat(looks.tryAcquire(5, TimeUnit.SECONDS)).isTrue();
+        hangs.acquire();
+        change(billing);
+        members = List.of(billingWith(SelfReport.FAILING));
+        subscribers.forEach(Runnable::run);
+        hangs.release();
+
+        await().untilAsserted(() -> assertThat(beats).containsExactly(1L, 2L));
+    }
+
+    private static Member billingWith(String key) {
+        return Members.alive("a", Map.of("service", "billing", "port", "8080", key, "true"));
     }
 
     /** Changes while a listener hangs are merged into one event. */

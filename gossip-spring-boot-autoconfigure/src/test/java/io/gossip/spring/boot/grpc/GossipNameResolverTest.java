@@ -2,8 +2,13 @@ package io.gossip.spring.boot.grpc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+import static org.mockito.ArgumentMatchers.any;
+import static org.mockito.ArgumentMatchers.eq;
+import static org.mockito.Mockito.mock;
+import static org.mockito.Mockito.when;
 
 import io.gossip.spring.boot.discovery.GossipServiceInstance;
+import io.gossip.spring.boot.internal.SelfReport;
 import io.grpc.EquivalentAddressGroup;
 import io.grpc.NameResolver;
 import io.grpc.Status;
@@ -16,6 +21,9 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.ScheduledFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -33,6 +41,10 @@ class GossipNameResolverTest {
     private boolean avoidSuspected = true;
     private final Deque<Runnable> blocking = new ArrayDeque<>();
     private final List<StatusOr<List<EquivalentAddressGroup>>> answers = new ArrayList<>();
+
+    private long now;
+    private final LastCalls lastCalls = new LastCalls(() -> now);
+    private final Deque<Runnable> timers = new ArrayDeque<>();
 
     private final GossipNameResolverProvider provider =
             new GossipNameResolverProvider(Services::new, () -> avoidSuspected, probed::add);
@@ -85,6 +97,120 @@ class GossipNameResolverTest {
         avoidSuspected = false;
         start("gossip:///billing");
         assertThat(addresses()).containsExactly("10.0.0.1:9090", "10.0.0.3:9090");
+    }
+
+    @Test
+    void avoidsUnhealthyInstancesWhileAHealthyOneRemains() {
+        instances = List.of(reporting(1, SelfReport.UNHEALTHY), reporting(2, SelfReport.UNHEALTHY), member(3));
+        start("gossip:///billing");
+        assertThat(addresses()).containsExactly("10.0.0.3:9090");
+
+        instances = List.of(reporting(1, SelfReport.UNHEALTHY), reporting(2, SelfReport.UNHEALTHY));
+        heartbeat();
+        assertThat(addresses()).containsExactly("10.0.0.1:9090", "10.0.0.2:9090");
+    }
+
+    @Test
+    void neverCallsAnInstanceThatTakesOnlyHintedCalls() {
+        instances = List.of(reporting(1, SelfReport.HINTED_ONLY), reporting(2, SelfReport.UNHEALTHY));
+        start("gossip:///billing");
+        assertThat(addresses()).containsExactly("10.0.0.2:9090");
+
+        instances = List.of(reporting(1, SelfReport.HINTED_ONLY));
+        heartbeat();
+        assertThat(problem()).isEqualTo("All instances of the service 'billing' take only calls with a hint");
+    }
+
+    @Test
+    void avoidsAnInstanceThatReportsErrorsOnlyAfterAnErrorOfItsOwn() {
+        instances = List.of(reporting(1, SelfReport.FAILING), member(2));
+        startWithResults();
+        ended(1, Status.NOT_FOUND);
+        ended(2, Status.INTERNAL);
+        heartbeat();
+        assertThat(addresses()).hasSize(2);
+
+        ended(1, Status.INTERNAL);
+        assertThat(addresses()).containsExactly("10.0.0.2:9090");
+
+        instances = List.of(member(1), member(2));
+        heartbeat();
+        assertThat(addresses()).hasSize(2);
+
+        ended(1, Status.OK);
+        instances = List.of(reporting(1, SelfReport.FAILING), member(2));
+        heartbeat();
+        assertThat(addresses()).hasSize(2);
+    }
+
+    @Test
+    void triesAFailingInstanceAgainAlthoughItsReportStays() {
+        instances = List.of(reporting(1, SelfReport.FAILING), member(2));
+        startWithResults();
+        ended(1, Status.UNKNOWN);
+
+        pass(15);
+        assertThat(addresses()).hasSize(1);
+        pass(5);
+        assertThat(addresses()).hasSize(2);
+        assertThat(timers).isEmpty();
+
+        ended(1, Status.UNKNOWN);
+        assertThat(addresses()).hasSize(1);
+    }
+
+    @Test
+    void neverAvoidsMoreThanHalfForErrors() {
+        instances = List.of(reporting(1, SelfReport.FAILING), reporting(2, SelfReport.FAILING), member(3));
+        startWithResults();
+        ended(1, Status.UNKNOWN);
+        assertThat(addresses()).hasSize(2);
+        ended(2, Status.UNKNOWN);
+        assertThat(addresses()).hasSize(3);
+
+        instances = List.of(reporting(1, SelfReport.FAILING), reporting(2, SelfReport.UNHEALTHY), member(3));
+        heartbeat();
+        assertThat(addresses()).containsExactly("10.0.0.1:9090", "10.0.0.3:9090");
+    }
+
+    @Test
+    void aFailingInstanceIsNotTheHealthyOneThatRemains() {
+        instances = List.of(reporting(1, SelfReport.FAILING), reporting(2, SelfReport.UNHEALTHY));
+        startWithResults();
+        ended(1, Status.UNKNOWN);
+
+        assertThat(addresses()).containsExactly("10.0.0.2:9090");
+    }
+
+    private void startWithResults() {
+        ScheduledExecutorService scheduler = mock();
+        when(scheduler.schedule(any(Runnable.class), eq(5L), eq(TimeUnit.SECONDS)))
+                .thenAnswer(call -> {
+                    timers.add(call.getArgument(0));
+                    return mock(ScheduledFuture.class);
+                });
+        NameResolver.Args args = args().setArg(LastCalls.KEY, lastCalls)
+                .setScheduledExecutorService(scheduler)
+                .build();
+        provider.newNameResolver(URI.create("gossip:///billing"), args).start(new Answers());
+        runBlocking();
+    }
+
+    private void pass(int seconds) {
+        for (int passed = 0; passed < seconds; passed += 5) {
+            now += TimeUnit.SECONDS.toNanos(5);
+            timers.remove().run();
+            runBlocking();
+        }
+    }
+
+    private void ended(int number, Status status) {
+        lastCalls.ended(new InetSocketAddress("10.0.0." + number, 9090), status);
+        runBlocking();
+    }
+
+    private static ServiceInstance reporting(int number, String report) {
+        return instance("10.0.0." + number, Map.of("gRPC_port", "9090", report, "true"));
     }
 
     @Test

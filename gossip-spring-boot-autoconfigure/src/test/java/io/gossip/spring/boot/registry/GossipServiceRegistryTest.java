@@ -4,10 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.awaitility.Awaitility.await;
 
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
 import io.gossip.Gossip;
 import io.gossip.GossipNode;
 import io.gossip.discovery.ServiceInstance;
 import io.gossip.discovery.ServiceRegistration;
+import io.gossip.spring.boot.internal.SelfReport;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -16,8 +21,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.slf4j.LoggerFactory;
 
 class GossipServiceRegistryTest {
+
+    private static final Map<String, String> UNHEALTHY = Map.of(SelfReport.UNHEALTHY, "true");
 
     private final GossipNode node = Gossip.builder()
             .bind("127.0.0.1", 0)
@@ -182,6 +190,93 @@ class GossipServiceRegistryTest {
 
         registry.deregister(billing);
         awaitTags(Map.of("team", "red"));
+    }
+
+    @Test
+    void aReportIsAnnouncedWhileTheServiceIsOfferedAndSurvivesItsReplacement() {
+        registry.report(billing, UNHEALTHY);
+        registry.register(billing);
+        awaitReport(SelfReport.of(UNHEALTHY));
+        assertThat(billing.getMetadata()).containsOnlyKeys("weight");
+
+        registry.register(registration("billing", 8080, Map.of("version", "2")));
+        registry.report(billing, Map.of(SelfReport.FAILING, "true"));
+        awaitReport(new SelfReport(false, true, 100, 1, false));
+
+        registry.setStatus(billing, "DOWN");
+        awaitTags(Map.of("port", "8080", "team", "red"));
+    }
+
+    @Test
+    void anotherApplicationDoesNotInheritAReport() {
+        GossipRegistration shop = registration("shop", 8081, Map.of());
+        registry.report(shop, Map.of(SelfReport.WARMTH, "10"));
+        registry.report(billing, UNHEALTHY);
+        registry.register(billing);
+        registry.register(shop);
+
+        await().untilAsserted(() -> assertThat(node.catalog().instances("shop"))
+                .extracting(instance -> SelfReport.of(instance.metadata()))
+                .containsExactly(new SelfReport(false, false, 10, 1, false)));
+        awaitReport(SelfReport.of(UNHEALTHY));
+    }
+
+    @Test
+    void aReportGivesWayToMetadataAndReturnsWhenThereIsRoom() {
+        registry.report(billing, UNHEALTHY);
+        registry.register(billing);
+        awaitReport(SelfReport.of(UNHEALTHY));
+
+        Logger logger = (Logger) LoggerFactory.getLogger(GossipServiceRegistry.class);
+        ListAppender<ILoggingEvent> lines = new ListAppender<>();
+        lines.start();
+        logger.addAppender(lines);
+        logger.setLevel(Level.WARN);
+        billing.getMetadata().put("large", "x".repeat(455));
+        registry.register(billing);
+        awaitReport(SelfReport.NONE);
+        registry.report(billing, Map.of());
+        registry.report(billing, UNHEALTHY);
+        logger.detachAppender(lines);
+        logger.setLevel(null);
+        assertThat(lines.list)
+                .extracting(ILoggingEvent::getFormattedMessage)
+                .singleElement()
+                .asString()
+                .startsWith("Callers do not learn of the metadata gossip-unhealthy");
+
+        billing.getMetadata().remove("large");
+        registry.register(billing);
+        awaitReport(SelfReport.of(UNHEALTHY));
+    }
+
+    @Test
+    void aReportChangesAlthoughMetadataWasRejected() {
+        registry.report(billing, UNHEALTHY);
+        registry.register(billing);
+        awaitReport(SelfReport.of(UNHEALTHY));
+        billing.getMetadata().put("large", "x".repeat(600));
+        assertThatIllegalArgumentException().isThrownBy(() -> registry.register(billing));
+
+        registry.report(billing, Map.of());
+
+        awaitReport(SelfReport.NONE);
+    }
+
+    @Test
+    void aWeightWithoutRoomChangesNothing() {
+        billing.getMetadata().put("large", "x".repeat(455));
+        registry.register(billing);
+
+        assertThatIllegalArgumentException().isThrownBy(() -> registry.setWeight(billing, 1_000_000_000));
+
+        assertThat(billing.getMetadata()).containsEntry("weight", "1");
+    }
+
+    private void awaitReport(SelfReport report) {
+        await().untilAsserted(() -> assertThat(offered())
+                .extracting(instance -> SelfReport.of(instance.metadata()))
+                .containsExactly(report));
     }
 
     private GossipRegistration registration(String service, int port, Map<String, String> metadata) {

@@ -11,6 +11,7 @@ import io.gossip.spring.boot.event.GossipMemberFailedEvent;
 import io.gossip.spring.boot.event.GossipMemberLeftEvent;
 import io.gossip.spring.boot.event.GossipMemberRecoveredEvent;
 import io.gossip.spring.boot.event.GossipMemberSuspectedEvent;
+import io.gossip.spring.boot.internal.SelfReport;
 import io.gossip.wire.Bytes;
 import java.util.HashSet;
 import java.util.List;
@@ -81,6 +82,21 @@ class VirtualMembersTest {
         assertThat(chosen()).containsExactly("https://stock.example.com:443");
         assertThat(found()).containsExactly("https://stock.example.com:443");
         assertThat(listener.events.get(listener.events.size() - 1)).isInstanceOf(GossipMemberFailedEvent.class);
+    }
+
+    @Test
+    void unhealthyInstanceStaysListed() {
+        Serf member = members.add("inventory", "http://10.0.0.1:8080");
+
+        members.makeUnhealthy(member);
+        assertThat(discovery.getInstances("inventory"))
+                .singleElement()
+                .matches(instance -> SelfReport.of(instance).unhealthy());
+
+        members.makeHealthy(member);
+        assertThat(discovery.getInstances("inventory"))
+                .extracting(SelfReport::of)
+                .containsExactly(SelfReport.NONE);
     }
 
     @Test

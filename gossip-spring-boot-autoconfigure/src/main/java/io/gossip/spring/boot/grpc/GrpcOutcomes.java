@@ -1,0 +1,109 @@
+package io.gossip.spring.boot.grpc;
+
+import io.gossip.spring.boot.internal.ServedCalls;
+import io.grpc.ForwardingServerCall;
+import io.grpc.ForwardingServerCallListener;
+import io.grpc.Metadata;
+import io.grpc.ServerCall;
+import io.grpc.ServerCallHandler;
+import io.grpc.ServerInterceptor;
+import io.grpc.Status;
+
+/**
+ * Records how the calls of a gRPC server end. It is an interceptor, because a stream tracer could not tell the errors
+ * of the application from lost connections.
+ */
+final class GrpcOutcomes implements ServerInterceptor {
+
+    private final ServedCalls calls;
+
+    GrpcOutcomes(ServedCalls calls) {
+        this.calls = calls;
+    }
+
+    /** Whether a status blames the server, and not the request or the patience of the caller. */
+    static boolean isServerError(Status status) {
+        return switch (status.getCode()) {
+            case UNKNOWN, INTERNAL, UNAVAILABLE, DATA_LOSS -> true;
+            default -> false;
+        };
+    }
+
+    /** Whether a method belongs to gRPC's own services, such as health checks and reflection. */
+    static boolean isBuiltIn(String method) {
+        return method.startsWith("grpc.");
+    }
+
+    @Override
+    public <Q, A> ServerCall.Listener<Q> interceptCall(
+            ServerCall<Q, A> call, Metadata headers, ServerCallHandler<Q, A> next) {
+        if (isBuiltIn(call.getMethodDescriptor().getFullMethodName())) {
+            return next.startCall(call, headers);
+        }
+        Call<Q, A> recorded = new Call<>(call);
+        try {
+            return new Listener<>(next.startCall(recorded, headers), recorded);
+        } catch (RuntimeException e) {
+            recorded.ended(Status.UNKNOWN);
+            throw e;
+        }
+    }
+
+    private final class Call<Q, A> extends ForwardingServerCall.SimpleForwardingServerCall<Q, A> {
+
+        private volatile boolean ended;
+
+        Call(ServerCall<Q, A> call) {
+            super(call);
+        }
+
+        @Override
+        public void close(Status status, Metadata trailers) {
+            ended(status);
+            super.close(status, trailers);
+        }
+
+        void ended(Status status) {
+            if (ended || isCancelled()) {
+                return;
+            }
+            ended = true;
+            if (status.isOk()) {
+                calls.succeeded();
+            } else if (isServerError(status)) {
+                calls.failed();
+            }
+        }
+    }
+
+    /** gRPC answers an exception with {@code UNKNOWN}, without telling interceptors. */
+    private static final class Listener<Q> extends ForwardingServerCallListener.SimpleForwardingServerCallListener<Q> {
+
+        private final Call<Q, ?> call;
+
+        Listener(ServerCall.Listener<Q> listener, Call<Q, ?> call) {
+            super(listener);
+            this.call = call;
+        }
+
+        @Override
+        public void onMessage(Q message) {
+            try {
+                super.onMessage(message);
+            } catch (RuntimeException e) {
+                call.ended(Status.UNKNOWN);
+                throw e;
+            }
+        }
+
+        @Override
+        public void onHalfClose() {
+            try {
+                super.onHalfClose();
+            } catch (RuntimeException e) {
+                call.ended(Status.UNKNOWN);
+                throw e;
+            }
+        }
+    }
+}

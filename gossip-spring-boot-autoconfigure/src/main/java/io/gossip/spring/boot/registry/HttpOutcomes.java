@@ -1,0 +1,34 @@
+package io.gossip.spring.boot.registry;
+
+import io.gossip.spring.boot.internal.ServedCalls;
+import org.jspecify.annotations.Nullable;
+import org.springframework.web.method.HandlerMethod;
+
+/** What an answer over HTTP says about the application that gives it. */
+final class HttpOutcomes {
+
+    private HttpOutcomes() {}
+
+    /**
+     * Records an answer, unless it is the actuator's or blames the request, as 4xx, 501 and 505 do.
+     *
+     * @param handler what has handled the request, if that is known
+     */
+    static void record(ServedCalls calls, int status, @Nullable Object handler) {
+        if (isActuator(handler)) {
+            return;
+        }
+        if (status < 400) {
+            calls.succeeded();
+        } else if (status >= 500 && status != 501 && status != 505) {
+            calls.failed();
+        }
+    }
+
+    /** Goes by the handler, because endpoints and probes can have any path and port. */
+    private static boolean isActuator(@Nullable Object handler) {
+        String type =
+                handler instanceof HandlerMethod method ? method.getBeanType().getName() : "";
+        return type.startsWith("org.springframework.boot.") && type.contains(".actuate.");
+    }
+}

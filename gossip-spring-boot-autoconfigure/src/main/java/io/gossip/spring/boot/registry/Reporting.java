@@ -1,0 +1,116 @@
+package io.gossip.spring.boot.registry;
+
+import io.gossip.runtime.ConfigurationException;
+import io.gossip.runtime.DaemonThreadFactory;
+import io.gossip.spring.boot.GossipProperties;
+import io.gossip.spring.boot.internal.ServedCalls;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.context.ApplicationContext;
+import org.springframework.util.ClassUtils;
+
+/**
+ * Runs the {@link Reporter} of one registered application, as its properties say. Threads exist only while they have
+ * something to do.
+ */
+final class Reporting implements Timer {
+
+    private static final Logger log = LoggerFactory.getLogger(Reporting.class);
+
+    private final ScheduledThreadPoolExecutor timer = new ScheduledThreadPoolExecutor(
+            1, new DaemonThreadFactory("gossip-report"), new ThreadPoolExecutor.DiscardPolicy());
+    private final ThreadPoolExecutor checks = DaemonThreadFactory.executor("gossip-health", 2, 2);
+    private final GossipRegistration registration;
+    private final GossipServiceRegistry registry;
+
+    /**
+     * Starts reporting.
+     *
+     * @throws ConfigurationException if the health group does not exist
+     */
+    Reporting(
+            ApplicationContext application,
+            GossipProperties.Registration settings,
+            GossipRegistration registration,
+            GossipServiceRegistry registry) {
+        this.registration = registration;
+        this.registry = registry;
+        Supplier<Optional<String>> health = healthCheck(application, settings.health());
+        timer.setKeepAliveTime(10, TimeUnit.SECONDS);
+        timer.allowCoreThreadTimeOut(true);
+        timer.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
+        checks.setRejectedExecutionHandler(new ThreadPoolExecutor.DiscardPolicy());
+
+        Reporter reporter = new Reporter(registration.getServiceId(), this, this::announce);
+        if (settings.hintedOnly()) {
+            reporter.takeOnlyHintedCalls();
+        }
+        if (!settings.warmUp().isZero() && !registration.firstOffer().isDone()) {
+            reporter.warmUp(settings.warmUp(), registration.firstOffer());
+        }
+        // In an application's tests nobody would hear the result, and the checks would call its mocks.
+        if (health != null) {
+            reporter.watchHealth(() -> registration.node().isConnected()
+                    ? CompletableFuture.supplyAsync(health, checks)
+                    : CompletableFuture.completedFuture(Optional.empty()));
+        }
+        application.getBeansOfType(ServedCalls.class).values().forEach(reporter::watchCalls);
+    }
+
+    /** Returns null if there is nothing to check, as in Spring Boot's own readiness group. */
+    private static @Nullable Supplier<Optional<String>> healthCheck(ApplicationContext application, String group) {
+        boolean hasHealth = ClassUtils.isPresent(
+                "org.springframework.boot.health.registry.HealthContributorRegistry", Reporting.class.getClassLoader());
+        if (group.equals("none")
+                || (group.equals(HealthGroup.READINESS)
+                        && !(hasHealth && HealthGroup.hasMembers(application, group)))) {
+            return null;
+        }
+        Supplier<Optional<String>> check = hasHealth ? HealthGroup.check(application, group) : null;
+        if (check == null) {
+            throw new ConfigurationException(
+                    "gossip.registration.health",
+                    "'" + group + "'",
+                    hasHealth
+                            ? "readiness, all, none, or a group in management.endpoint.health.group"
+                            : "readiness or none, unless the application has spring-boot-starter-actuator");
+        }
+        return check;
+    }
+
+    private synchronized void announce(Map<String, String> report) {
+        try {
+            if (!timer.isShutdown()) {
+                registry.report(registration, report);
+            }
+        } catch (RuntimeException e) {
+            log.warn("Could not announce the state of {}", registration, e);
+        }
+    }
+
+    @Override
+    public long nanoTime() {
+        return System.nanoTime();
+    }
+
+    @Override
+    public void after(Duration delay, Runnable task) {
+        Future<?> unused = timer.schedule(task, TimeUnit.NANOSECONDS.convert(delay), TimeUnit.NANOSECONDS);
+    }
+
+    /** Ends all changes of the report. The last one holds as long as the service is offered. */
+    synchronized void stop() {
+        timer.shutdown();
+        checks.shutdown();
+    }
+}
