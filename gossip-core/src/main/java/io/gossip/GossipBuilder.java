@@ -23,6 +23,7 @@ import io.gossip.wire.FramingConfig;
 import io.gossip.wire.MsgpackCodec;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -271,7 +272,7 @@ public final class GossipBuilder {
      * Gives the node a certificate instead of a shared key; by default it has none. All nodes of the cluster need one. Nodes then exchange
      * their state over TLS, in which both ends check each other's certificate, and use such streams to agree on the keys that encrypt
      * packets. If {@link #encryptionKey} is set, too, nodes that only have the key are accepted as well, so that a running cluster can move
-     * from the key to certificates.
+     * from the key to certificates. The start waits for a certificate that becomes valid within 30 seconds.
      *
      * @param credentials the certificate and the trusted authorities
      * @return this builder
@@ -281,9 +282,12 @@ public final class GossipBuilder {
     }
 
     /**
-     * Gives the node a certificate that is renewed while it runs; see {@link #credentials(Credentials)}.
+     * Gives the node a certificate that is renewed while it runs; see {@link #credentials(Credentials)}. The node keeps its old
+     * credentials if the start would fail with the new ones, if other nodes would reject them, or if the supplier throws;
+     * {@link GossipNode#certificateWarnings} then says why.
      *
-     * @param current returns the credentials for the next stream. Called on the event loop, so it must not read files
+     * @param current returns the credentials for the next stream, and the same object until they change. Called on the event loop and on
+     *     other threads, so it must not read files
      * @return this builder
      */
     public GossipBuilder credentials(Supplier<Credentials> current) {
@@ -596,6 +600,7 @@ public final class GossipBuilder {
                     .seeds(LocalSearch.seeds(plan.bindAddress(), config))
                     .build();
         }
+        plan.awaitCertificate();
         return ServiceLookup.ask(config, plan, service);
     }
 
@@ -699,7 +704,7 @@ public final class GossipBuilder {
                 metrics instanceof MicrometerMetrics ? new MetricsRelay(metrics, false) : metrics,
                 eventExecutor,
                 eventLoops,
-                credentials,
+                credentials == null ? null : new CurrentCredentials(credentials, quic, InstantSource.system()),
                 certifiedNames,
                 quic,
                 transports,

@@ -156,6 +156,17 @@ public final class GossipNode implements AutoCloseable {
     }
 
     /**
+     * What an operator should know about the certificate: that it, or that of one of its authorities, is not valid or in the last tenth of its
+     * life, or why a renewal is not used. The log has the same texts.
+     *
+     * @return the warnings that apply now; empty if there is no problem, or no certificate
+     */
+    public List<String> certificateWarnings() {
+        CurrentCredentials credentials = plan.credentials();
+        return credentials == null ? List.of() : credentials.warnings();
+    }
+
+    /**
      * Whether this node has sockets. A node built with {@link GossipBuilder#connected connected(false)} has none until {@link #connect} is
      * called.
      *

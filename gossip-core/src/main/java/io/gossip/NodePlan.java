@@ -79,7 +79,7 @@ record NodePlan(
         MemberlistMetrics metrics,
         @Nullable Executor eventExecutor,
         @Nullable NettyEventLoops eventLoops,
-        @Nullable Supplier<Credentials> credentials,
+        @Nullable CurrentCredentials credentials,
         CertifiedNames certifiedNames,
         boolean quic,
         @Nullable TransportFactory transports,
@@ -101,10 +101,6 @@ record NodePlan(
         }
         if (quic && credentials == null) {
             throw new ConfigurationException("quic", true, "false without credentials");
-        }
-        if (quic && credentials != null && !credentials.get().suitsQuic()) {
-            throw new ConfigurationException(
-                    "quic", true, "false unless the certificate has " + Credentials.KEYS_FOR_QUIC);
         }
         if (transports != null && credentials != null) {
             throw new ConfigurationException("credentials", "set", "absent with a transport of the application's own");
@@ -187,11 +183,13 @@ record NodePlan(
     }
 
     /**
-     * Binds the sockets and announces the node. Binding blocks for a few milliseconds.
+     * Binds the sockets and announces the node. Binding blocks for a few milliseconds, and a certificate that is about to become valid is
+     * waited for.
      *
      * @return completes on the event loop; if it fails, all resources have been closed
      */
     <T> CompletableFuture<T> start(Starter<T> starter) {
+        awaitCertificate();
         NodeLoops loops = NodeLoops.of(eventLoops, name == null ? "gossip" : "gossip-" + name);
         try {
             Transport transport = PortSearch.bind(transportFactory(), loops.loop(), bindAddress, portFallback);
@@ -204,6 +202,12 @@ record NodePlan(
         } catch (Throwable e) {
             loops.close();
             throw e;
+        }
+    }
+
+    void awaitCertificate() {
+        if (credentials != null) {
+            credentials.awaitValidity();
         }
     }
 
@@ -248,7 +252,7 @@ record NodePlan(
         warnIfUnreachable(advertised, ownAddress != OwnAddress.FIXED);
         NodeResources resources = new NodeResources(keys, local, dispatcher, loops);
         if (credentials != null) {
-            CertificateWatch watch = new CertificateWatch(loop, credentials, quic);
+            CertificateWatch watch = new CertificateWatch(loop, credentials);
             resources.onRelease(watch::stop);
             watch.start();
         }
@@ -284,14 +288,16 @@ record NodePlan(
     }
 
     private Identities identities(String nodeName, EventLoop loop) {
-        return credentials == null || certifiedNames == CertifiedNames.IGNORED
-                ? Identities.UNCHECKED
-                : new CertificateIdentities(
-                        credentials,
-                        certifiedNames == CertifiedNames.VERIFIED,
-                        config.memberlist().framing().label(),
-                        nodeName,
-                        loop);
+        if (credentials == null || certifiedNames == CertifiedNames.IGNORED) {
+            return Identities.UNCHECKED;
+        }
+        boolean required = certifiedNames == CertifiedNames.VERIFIED;
+        String label = config.memberlist().framing().label();
+        credentials.requireValidity();
+        CertificateIdentities identities = new CertificateIdentities(credentials, required, label, nodeName, loop);
+        credentials.checkRenewals(
+                (renewed, inUse) -> new CertificateIdentities(() -> renewed, required, label, nodeName, loop));
+        return identities;
     }
 
     private Address configuredAddress(InetSocketAddress bound) {

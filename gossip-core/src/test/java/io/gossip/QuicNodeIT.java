@@ -10,7 +10,6 @@ import io.gossip.micrometer.MicrometerMetrics;
 import io.gossip.runtime.ConfigurationException;
 import io.gossip.testing.Authority;
 import io.gossip.testing.Hosts;
-import io.gossip.testing.RecordedLog;
 import io.gossip.testing.UdpRelay;
 import io.gossip.wire.Bytes;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -109,30 +108,24 @@ class QuicNodeIT {
 
     @ParameterizedTest
     @CsvSource({"EC, 521", "Ed25519, 255"})
-    @Tag("slow")
-    void renewalToAKeyThatQuicCannotUseIsLoggedAndStreamsUseTcp(String algorithm, int bits) {
+    void renewalToAKeyThatQuicCannotUseIsRefused(String algorithm, int bits) throws Exception {
         AtomicReference<Credentials> current =
                 new AtomicReference<>(AUTHORITY.issue("n1").credentials());
-        try (RecordedLog log = new RecordedLog()) {
-            GossipNode renewed = start(quic("n1").credentials(current::get));
-            current.set(AUTHORITY.issue("n1", algorithm, bits).credentials());
-            GossipNode other =
-                    start(quic("n2").seeds(renewed.advertisedAddress().toString()));
-            await().atMost(SOON)
-                    .until(() ->
-                            open.stream().allMatch(node -> node.serf().members().size() == 2));
-            assertThat(other.serf()
-                            .join(List.of(renewed.advertisedAddress().toString()))
+        GossipNode renewed = start(quic("n1").credentials(current::get));
+        current.set(AUTHORITY.issue("n1", algorithm, bits).credentials());
+        int port = Loopback.freePort();
+        try (UdpRelay onlyUdp = new UdpRelay(port, renewed.localAddress())) {
+            assertThat(start(quic("n2"))
+                            .serf()
+                            .join(List.of("127.0.0.1:" + onlyUdp.address().getPort()))
                             .join()
                             .failures())
                     .isEmpty();
-            assertThat(renewed.serf()
-                            .join(List.of(other.advertisedAddress().toString()))
-                            .join()
-                            .failures())
-                    .isEmpty();
-            await().atMost(SOON).until(() -> log.messages().toString().contains("has a key that QUIC cannot use"));
         }
+        assertThat(renewed.certificateWarnings())
+                .singleElement()
+                .asString()
+                .contains("is not used: QUIC needs an RSA key");
     }
 
     @Test

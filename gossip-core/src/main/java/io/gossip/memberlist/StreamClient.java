@@ -86,6 +86,13 @@ final class StreamClient {
                     @Override
                     void failed(String why) {
                         streams.connect(to, true, timeoutNanos, new Exchange(request, timeoutNanos, new Listener() {
+                            private boolean isRunning = hasMismatched();
+
+                            @Override
+                            public void mismatched() {
+                                isRunning = true;
+                            }
+
                             @Override
                             public void responded(Message response) {
                                 listener.responded(response);
@@ -93,7 +100,8 @@ final class StreamClient {
 
                             @Override
                             public void failed(String whyWithTls) {
-                                listener.failed(why + "; with TLS: " + whyWithTls);
+                                // If neither attempt was answered, TLS is not the problem.
+                                listener.failed(isRunning ? why + "; with TLS: " + whyWithTls : why);
                             }
                         }));
                     }
@@ -197,6 +205,7 @@ final class StreamClient {
         private @Nullable Connection connection;
         private @Nullable StreamReader reader;
         private boolean decided;
+        private boolean mismatched;
 
         Exchange(Consumer<Consumer<Message>> request, long timeoutNanos, Listener listener) {
             this.request = request;
@@ -244,7 +253,7 @@ final class StreamClient {
             } catch (WireException e) {
                 badInput.rejected(from.remoteAddress(), e);
                 if (e.reason() == WireException.Reason.ENCRYPTION) {
-                    listener.mismatched();
+                    reportMismatch();
                 }
                 fail("unreadable answer: " + e.getMessage());
             }
@@ -271,9 +280,18 @@ final class StreamClient {
 
         private void mismatch(String why) {
             if (!decided) {
-                listener.mismatched();
+                reportMismatch();
             }
             fail(why);
+        }
+
+        private void reportMismatch() {
+            mismatched = true;
+            listener.mismatched();
+        }
+
+        boolean hasMismatched() {
+            return mismatched;
         }
 
         private void fail(String why) {

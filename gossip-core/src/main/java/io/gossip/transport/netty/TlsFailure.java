@@ -13,6 +13,7 @@ import java.security.cert.CertificateNotYetValidException;
 import java.security.cert.PKIXReason;
 import java.util.Locale;
 import javax.net.ssl.SSLException;
+import javax.net.ssl.SSLHandshakeException;
 
 /** Explains why TLS failed: the reasons of the JDK name neither the node nor what to do. */
 final class TlsFailure {
@@ -34,11 +35,13 @@ final class TlsFailure {
                 return new PeerWithoutTlsException();
             }
             if (cause instanceof SslHandshakeTimeoutException) {
-                return new IOException("the other node did not complete the TLS handshake in time");
+                return new IOException("no answer in time");
             }
-            if (cause instanceof CertificateExpiredException || cause instanceof CertificateNotYetValidException) {
-                return new SSLException(
-                        "the certificate of the other node is not valid today: " + cause.getMessage(), failure);
+            if (cause instanceof CertificateExpiredException) {
+                return notValid("has expired", cause);
+            }
+            if (cause instanceof CertificateNotYetValidException) {
+                return notValid("is not valid yet", cause);
             }
             if (cause instanceof CertPathBuilderException
                     || (cause instanceof CertPathValidatorException invalid
@@ -49,9 +52,17 @@ final class TlsFailure {
             }
             if (cause instanceof SSLException) {
                 last = explain(String.valueOf(cause.getMessage()), cause);
+            } else if (cause instanceof IOException && !(last.getCause() instanceof SSLHandshakeException)) {
+                last = closedEarly(); // Netty wraps the failure of a write during the handshake in an SSLException
             }
         }
         return last;
+    }
+
+    private static SSLException notValid(String why, Throwable cause) {
+        return new SSLException(
+                "the certificate of the other node is not valid today: by this node's clock, it or that of its authority "
+                        + why + " (" + cause.getMessage() + ")");
     }
 
     private static SSLException explain(String message, Throwable cause) {
@@ -66,9 +77,9 @@ final class TlsFailure {
         return new SSLException("TLS failed: " + message, cause);
     }
 
-    /** The end of a stream does not show whether a node, or a proxy in front of it, has closed it. */
+    /** The proxy of a service mesh accepts every connection, and closes it if the node behind it is down. A node without TLS would answer. */
     static IOException closedEarly() {
-        return new IOException("closed during the handshake: the other node is down, overloaded, or does not use TLS");
+        return new IOException("closed without an answer: the other node is down or overloaded");
     }
 
     /** Translates the reason for which this node has rejected a certificate. */
@@ -93,7 +104,7 @@ final class TlsFailure {
         return new SSLException(
                 name.contains("certificate") || name.contains("unknown_ca")
                         ? "the other node rejects this node's certificate (" + name
-                                + "): it has expired, lacks clientAuth or serverAuth, or the other"
+                                + "): it has expired or is not valid yet by that node's clock, lacks clientAuth or serverAuth, or the other"
                                 + " node does not trust its authority"
                         : "the other node ended the TLS handshake (" + name + ")");
     }

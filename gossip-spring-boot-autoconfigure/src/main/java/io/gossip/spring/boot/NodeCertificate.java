@@ -2,12 +2,11 @@ package io.gossip.spring.boot;
 
 import io.gossip.Credentials;
 import io.gossip.runtime.ConfigurationException;
+import java.io.UncheckedIOException;
 import java.security.KeyStore;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLParameters;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.springframework.boot.autoconfigure.ssl.JksSslBundleProperties;
 import org.springframework.boot.autoconfigure.ssl.PemSslBundleProperties;
 import org.springframework.boot.autoconfigure.ssl.PropertiesSslBundle;
@@ -16,18 +15,21 @@ import org.springframework.boot.ssl.NoSuchSslBundleException;
 import org.springframework.boot.ssl.SslBundle;
 import org.springframework.boot.ssl.SslBundles;
 import org.springframework.boot.ssl.SslOptions;
+import org.springframework.util.StringUtils;
 
-/** The certificate of the node, from an SSL bundle. If the bundle is reloaded, streams use it from then on. */
+/**
+ * The certificate of the node, from an SSL bundle that may be reloaded. While the bundle is not usable, {@link #get} throws the reason: the
+ * node then keeps its old certificate, and reports why.
+ */
 final class NodeCertificate implements Supplier<Credentials> {
-
-    private static final Logger log = LoggerFactory.getLogger(NodeCertificate.class);
 
     private static final String PROPERTY = "gossip.ssl.bundle";
 
-    private volatile Credentials current;
+    private volatile Supplier<Credentials> current;
 
     private NodeCertificate(String name, SslBundle bundle) {
-        this.current = usable(name, bundle);
+        Credentials first = usable(name, bundle);
+        this.current = () -> first;
     }
 
     /**
@@ -63,10 +65,12 @@ final class NodeCertificate implements Supplier<Credentials> {
 
     private void renew(String name, SslBundle bundle) {
         try {
-            current = usable(name, bundle);
-            log.info("The node uses the renewed SSL bundle '{}'", name);
+            Credentials renewed = usable(name, bundle);
+            current = () -> renewed;
         } catch (ConfigurationException e) {
-            log.error("The node keeps its old certificate, because the renewed one is not usable: {}", e.getMessage());
+            current = () -> {
+                throw e;
+            };
         }
     }
 
@@ -84,13 +88,16 @@ final class NodeCertificate implements Supplier<Credentials> {
             String password = bundle.getKey().getPassword() == null
                     ? bundle.getStores().getKeyStorePassword()
                     : bundle.getKey().getPassword();
-            return Credentials.of(own, password == null ? null : password.toCharArray(), authorities)
+            String alias = StringUtils.hasLength(bundle.getKey().getAlias())
+                    ? bundle.getKey().getAlias()
+                    : null;
+            return Credentials.of(own, alias, password == null ? null : password.toCharArray(), authorities)
                     .with(parameters(bundle.getOptions()));
         } catch (ConfigurationException e) {
             throw e.property().equals(PROPERTY)
                     ? e
                     : new ConfigurationException(PROPERTY, "'" + name + "' with " + e.value(), e.allowed());
-        } catch (IllegalStateException | IllegalArgumentException e) {
+        } catch (IllegalStateException | IllegalArgumentException | UncheckedIOException e) {
             throw new ConfigurationException(PROPERTY, "'" + name + "'", "a readable bundle: " + e.getMessage());
         }
     }
@@ -101,6 +108,6 @@ final class NodeCertificate implements Supplier<Credentials> {
 
     @Override
     public Credentials get() {
-        return current;
+        return current.get();
     }
 }

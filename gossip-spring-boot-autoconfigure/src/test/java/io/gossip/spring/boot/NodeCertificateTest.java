@@ -1,16 +1,22 @@
 package io.gossip.spring.boot;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.InstanceOfAssertFactories.LIST;
 import static org.awaitility.Awaitility.await;
 import static org.mockito.Mockito.mock;
 
 import io.gossip.Gossip;
 import io.gossip.GossipNode;
 import io.gossip.runtime.ConfigurationException;
+import io.gossip.spring.boot.actuate.GossipHealthIndicator;
 import io.gossip.testing.Authority;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.KeyStore;
+import java.security.cert.Certificate;
+import java.security.interfaces.RSAPrivateKey;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
@@ -21,7 +27,11 @@ import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.autoconfigure.ssl.SslAutoConfiguration;
 import org.springframework.boot.autoconfigure.ssl.SslBundleRegistrar;
 import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.boot.health.contributor.Health;
+import org.springframework.boot.health.contributor.Status;
 import org.springframework.boot.ssl.SslBundle;
+import org.springframework.boot.ssl.SslBundleRegistry;
+import org.springframework.boot.ssl.SslStoreBundle;
 import org.springframework.boot.ssl.pem.PemSslStoreBundle;
 import org.springframework.boot.ssl.pem.PemSslStoreDetails;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
@@ -72,12 +82,104 @@ class NodeCertificateTest {
     }
 
     @Test
+    void healthSaysWhyARenewedBundleIsNotUsed() throws Exception {
+        write(AUTHORITY);
+        bundle("file:" + directory + "/").withPropertyValues("gossip.seeds=").run(context -> {
+            GossipNode ours = context.getBean(GossipNode.class);
+            GossipHealthIndicator indicator = new GossipHealthIndicator(ours);
+            assertThat(indicator.health().getDetails()).doesNotContainKey("certificate");
+
+            Files.writeString(
+                    directory.resolve("key.pem"), AUTHORITY.issue("other").keyPem());
+            context.getBean(SslBundleRegistry.class).updateBundle("cluster", written());
+
+            Health health = indicator.health();
+            assertThat(health.getStatus()).isEqualTo(Status.UP);
+            assertThat(health.getDetails().get("certificate"))
+                    .asInstanceOf(LIST)
+                    .singleElement()
+                    .asString()
+                    .contains("is not used: gossip.ssl.bundle is 'cluster' with a private key for another certificate");
+            assertJoins(ours);
+        });
+    }
+
+    @Test
+    void aliasOfTheBundleChoosesTheKey() throws Exception {
+        char[] password = "changeit".toCharArray();
+        KeyStore store = KeyStore.getInstance("PKCS12");
+        store.load(null, null);
+        for (String name : List.of("web", "node")) {
+            Authority.Identity one = AUTHORITY.issue(name);
+            store.setKeyEntry(name, one.key(), password, new Certificate[] {one.certificate()});
+        }
+        store.setCertificateEntry("authority", AUTHORITY.certificate());
+        Path file = directory.resolve("keys.p12");
+        try (OutputStream out = Files.newOutputStream(file)) {
+            store.store(out, password);
+        }
+        runner.withPropertyValues(
+                        "gossip.seeds=",
+                        "spring.ssl.bundle.jks.cluster.key.alias=node",
+                        "spring.ssl.bundle.jks.cluster.keystore.location=file:" + file,
+                        "spring.ssl.bundle.jks.cluster.keystore.password=changeit",
+                        "spring.ssl.bundle.jks.cluster.truststore.location=file:" + file,
+                        "spring.ssl.bundle.jks.cluster.truststore.password=changeit")
+                .run(context -> assertThat(
+                                context.getBean(GossipNode.class).certificate().orElseThrow())
+                        .isEqualTo(store.getCertificate("node")));
+        write(AUTHORITY);
+        bundle("file:" + directory + "/")
+                .withPropertyValues("gossip.seeds=", "spring.ssl.bundle.pem.cluster.key.alias=node")
+                .run(context -> assertJoins(context.getBean(GossipNode.class)));
+    }
+
+    @Test
+    void keyThatCannotBeExtractedWorksWithTlsAndFailsTheStartWithQuic() throws Exception {
+        write(AUTHORITY, AUTHORITY.issue("node", "RSA", 2048));
+        SslStoreBundle real = written().getStores();
+        KeyStore token = mock(KeyStore.class, call -> {
+            Object result = call.getMethod().invoke(real.getKeyStore(), call.getArguments());
+            return result instanceof RSAPrivateKey key ? withoutEncoding(key) : result;
+        });
+        ApplicationContextRunner withToken = runner.withPropertyValues("gossip.seeds=")
+                .withBean(
+                        SslBundleRegistrar.class,
+                        () -> bundles -> bundles.registerBundle(
+                                "cluster", SslBundle.of(SslStoreBundle.of(token, null, real.getTrustStore()))));
+        withToken.run(context -> assertJoins(context.getBean(GossipNode.class)));
+        withToken
+                .withPropertyValues("gossip.ssl.quic=true")
+                .run(context -> assertThat(context)
+                        .getFailure()
+                        .rootCause()
+                        .hasMessageContaining("can be read from its key store"));
+    }
+
+    private static RSAPrivateKey withoutEncoding(RSAPrivateKey key) {
+        return mock(
+                RSAPrivateKey.class,
+                call -> Set.of("getFormat", "getEncoded")
+                                .contains(call.getMethod().getName())
+                        ? null
+                        : call.getMethod().invoke(key, call.getArguments()));
+    }
+
+    private static void assertJoins(GossipNode ours) {
+        try (GossipNode other = node(AUTHORITY)) {
+            assertThat(ours.serf()
+                            .join(List.of(other.advertisedAddress().toString()))
+                            .join()
+                            .failures())
+                    .isEmpty();
+            other.shutdown();
+        }
+    }
+
+    @Test
     void noThreadOfTheNodeCallsTheBundle() throws Exception {
         write(AUTHORITY);
-        SslBundle real = SslBundle.of(new PemSslStoreBundle(
-                PemSslStoreDetails.forCertificate("file:" + directory.resolve("node.pem"))
-                        .withPrivateKey("file:" + directory.resolve("key.pem")),
-                PemSslStoreDetails.forCertificate("file:" + directory.resolve("authority.pem"))));
+        SslBundle real = written();
         Set<Thread> callers = ConcurrentHashMap.newKeySet();
         SslBundle watched = mock(SslBundle.class, call -> {
             callers.add(Thread.currentThread());
@@ -161,8 +263,18 @@ class NodeCertificateTest {
                 "spring.ssl.bundle.pem.cluster.truststore.certificate=" + folder + "authority.pem");
     }
 
+    private SslBundle written() {
+        return SslBundle.of(new PemSslStoreBundle(
+                PemSslStoreDetails.forCertificate("file:" + directory.resolve("node.pem"))
+                        .withPrivateKey("file:" + directory.resolve("key.pem")),
+                PemSslStoreDetails.forCertificate("file:" + directory.resolve("authority.pem"))));
+    }
+
     private void write(Authority authority) throws IOException {
-        Authority.Identity node = authority.issue("node");
+        write(authority, authority.issue("node"));
+    }
+
+    private void write(Authority authority, Authority.Identity node) throws IOException {
         Files.writeString(directory.resolve("node.pem"), node.certificatePem());
         Files.writeString(directory.resolve("key.pem"), node.keyPem());
         Files.writeString(directory.resolve("authority.pem"), authority.pem());

@@ -25,6 +25,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.builder.SpringApplicationBuilder;
+import org.springframework.boot.ssl.SslBundle;
+import org.springframework.boot.ssl.SslBundleRegistry;
+import org.springframework.boot.ssl.SslStoreBundle;
 import org.springframework.context.ApplicationContextInitializer;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.support.GenericApplicationContext;
@@ -72,7 +75,7 @@ class ClusterPageIT {
 
     @Test
     @Tag("slow")
-    void pageShowsThatTheCertificateHasExpired(@TempDir Path directory) throws Exception {
+    void pageShowsThatTheCertificateHasExpiredAndWhyItsRenewalIsNotUsed(@TempDir Path directory) throws Exception {
         Optional<Chromium> browser = Chromium.find();
         assumeTrue(browser.isPresent(), "no Chromium on the path, so the page cannot be tested");
         String store = directory.resolve("node.p12").toString();
@@ -100,9 +103,11 @@ class ClusterPageIT {
                         "--spring.ssl.bundle.jks.cluster.truststore.location=file:" + store,
                         "--spring.ssl.bundle.jks.cluster.truststore.password=changeit")) {
             String port = application.getEnvironment().getProperty("local.server.port");
+            application.getBean(SslBundleRegistry.class).updateBundle("cluster", SslBundle.of(SslStoreBundle.NONE));
             assertThat(browser.orElseThrow()
                             .domAfter(1_000, "http://127.0.0.1:" + port + "/actuator/gossippage", directory))
-                    .contains("<title>The certificate of this node expired at 2", "CN=web1, valid until 2");
+                    .contains("<title>The certificate of this node expired at 2", "CN=web1, valid until 2")
+                    .contains("The renewed certificate is not used: ", "a bundle with a keystore");
         }
     }
 

@@ -25,6 +25,9 @@ import org.springframework.boot.health.contributor.Status;
  * <p>The detail {@code isolated} says why none of the seeds answers. The detail {@code cutOffFrom} is the number of
  * members that failed together, if this node is probably cut off from them. Both leave the health {@code UP}, because
  * the first node of a cluster is alone, too; {@code isolated} can be configured to mean {@code DOWN}.
+ *
+ * <p>The detail {@code certificate} lists the {@linkplain GossipNode#certificateWarnings warnings about the certificate}, and does not
+ * change the health either.
  */
 public final class GossipHealthIndicator extends AbstractHealthIndicator {
 
@@ -59,6 +62,10 @@ public final class GossipHealthIndicator extends AbstractHealthIndicator {
         isolation.ifPresent(why -> builder.withDetail("isolated", why));
         Optional<NameConflict> conflict = serf.nameConflict();
         conflict.ifPresent(known -> builder.withDetail("nameConflict", known.toString()));
+        List<String> certificateWarnings = node.certificateWarnings();
+        if (!certificateWarnings.isEmpty()) {
+            builder.withDetail("certificate", certificateWarnings);
+        }
         List<Member> members = serf.members();
         long cutOffFrom = count(members, member -> isFailed(member) && member.suspected());
         if (cutOffFrom > 0) {

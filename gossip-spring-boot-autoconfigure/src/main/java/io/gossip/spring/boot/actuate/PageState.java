@@ -61,7 +61,9 @@ final class PageState {
                 roundTrips(),
                 last.news,
                 expectedMembers,
-                node.certificate().map(CertificateDescriptor::of).orElse(null));
+                node.certificate()
+                        .map(own -> CertificateDescriptor.of(own, node.certificateWarnings()))
+                        .orElse(null));
     }
 
     private synchronized void askMembers() {
@@ -132,14 +134,15 @@ final class PageState {
             @Nullable CertificateDescriptor certificate)
             implements OperationResponseBody {}
 
-    /** Whose certificate it is, and when it is valid. */
-    record CertificateDescriptor(String subject, Instant from, Instant until) {
+    /** Whose certificate it is, when it is valid, and what is wrong with it or with its renewal. */
+    record CertificateDescriptor(String subject, Instant from, Instant until, List<String> warnings) {
 
-        static CertificateDescriptor of(X509Certificate certificate) {
+        static CertificateDescriptor of(X509Certificate certificate, List<String> warnings) {
             return new CertificateDescriptor(
                     certificate.getSubjectX500Principal().getName(),
                     certificate.getNotBefore().toInstant(),
-                    certificate.getNotAfter().toInstant());
+                    certificate.getNotAfter().toInstant(),
+                    warnings);
         }
     }
 

@@ -17,11 +17,13 @@ export function findings({ now, self, members, present, history, views, expected
     add("warn", "This node " + (self.state === "leaving" ? "is leaving the cluster" : "has left the cluster"),
       "The application is stopping, or an operator made its node leave.", "Restart the application to bring it back.");
   }
-  if (certificate) {
-    const until = Date.parse(certificate.until), life = until - Date.parse(certificate.from), expired = now > until;
-    if (until - now < life / 10) {
-      add(expired ? "bad" : "warn", "The certificate of this node " + (expired ? "expired" : "expires") + " at " + certificate.until,
-        "It was not renewed, or the SSL bundle is not reloaded.", "Renew it, and set reload-on-update for the bundle or restart the application.");
+  for (const text of certificate?.warnings ?? []) {
+    const end = text.lastIndexOf(". "), problem = text.slice(0, end), advice = text.slice(end + 2) + ".";
+    if (problem.startsWith("The renewed")) add("warn", problem, null, advice);
+    else if (problem.includes(" is not valid before ")) add("bad", problem, "The clock of this machine or of the authority is wrong.", advice);
+    else {
+      add(problem.includes(" expired at ") ? "bad" : "warn", problem, "It was not renewed, or the SSL bundle is not reloaded.",
+        "Renew it, and set reload-on-update for the bundle or restart the application.");
     }
   }
   if (/certificate/.test(self.isolated ?? "")) {
