@@ -283,8 +283,13 @@ record NodePlan(
             return (loop, address) -> NettyTransport.bind(loop, address, limits);
         }
         QuicConfig quicConfig = quic ? new QuicConfig(() -> current.get().managers()) : null;
-        return (loop, address) ->
-                NettyTransport.bind(loop, address, limits, () -> current.get().engine(), quicConfig);
+        return (loop, address) -> NettyTransport.bind(
+                loop,
+                address,
+                limits,
+                () -> current.get().engine(),
+                quicConfig,
+                () -> current.get().managers().trusted());
     }
 
     private Identities identities(String nodeName, EventLoop loop) {

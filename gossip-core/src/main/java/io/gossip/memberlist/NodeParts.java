@@ -12,7 +12,6 @@ import io.gossip.wire.PacketFraming;
 import io.gossip.wire.Versions;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.IntSupplier;
@@ -20,9 +19,6 @@ import org.jspecify.annotations.Nullable;
 
 /** The components of one node, wired to each other and to the transport; {@link MemberlistNode} starts, uses and stops them. */
 final class NodeParts implements Transport.Handler {
-
-    /** If there are no regular exchanges of state, streams are opened for other reasons. */
-    private static final long LEAST_KEY_CHECK_NANOS = Duration.ofSeconds(10).toNanos();
 
     final Address address;
     final Warnings warnings;
@@ -109,9 +105,8 @@ final class NodeParts implements Transport.Handler {
                         config.framing().keyring(),
                         loop,
                         environment.nonces(),
-                        () -> membership.self() == table.firstMember(),
-                        () -> Math.max(
-                                LEAST_KEY_CHECK_NANOS, AntiEntropy.intervalNanos(config.streams(), table.size())))
+                        SecureStreams.trustOf(transport),
+                        new KeyHolders(config, table, this::streamClient))
                 : null;
         SecureStreams streams = new SecureStreams(
                 loop, transport, config.framing(), codec, environment.nonces(), table::memberAt, packetKeys, badInput);
@@ -171,7 +166,8 @@ final class NodeParts implements Transport.Handler {
                 indirectPings,
                 reachability::pinged,
                 rejoiner::pingedByStranger,
-                certified ? new MissingKeys(loop, table, streamClient, config)::unreadable : source -> {},
+                certified ? new MissingKeys(loop, table, streamClient, config) : null,
+                packetKeys,
                 sender,
                 new Corrections(config, table, sender),
                 application,
@@ -232,8 +228,12 @@ final class NodeParts implements Transport.Handler {
         metrics.quicConnectionsCounted(connections);
     }
 
+    private StreamClient streamClient() {
+        return streamClient;
+    }
+
     private static Versions announcedVersions(Versions configured, Transport transport) {
-        Versions versions = transport.hasCertificate() ? configured.withTls() : configured;
+        Versions versions = transport.hasCertificate() ? KeyHolders.announcedIn(configured) : configured;
         return transport.hasQuic() ? versions.withQuic() : versions;
     }
 

@@ -1,159 +1,425 @@
 package io.gossip.memberlist;
 
+import io.gossip.internal.Access;
+import io.gossip.memberlist.KeyGreeting.Entry;
+import io.gossip.memberlist.KeyGreeting.State;
 import io.gossip.runtime.EventLoop;
 import io.gossip.runtime.Timer;
 import io.gossip.wire.Bytes;
 import io.gossip.wire.Keyring;
 import io.gossip.wire.PacketKey;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.function.BooleanSupplier;
-import java.util.function.LongSupplier;
+import java.util.Optional;
+import java.util.Set;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The keys that encrypt packets between nodes with certificates (protocol reference, section 12.5). Nobody configures
  * them: nodes tell each other all their keys whenever they open a TLS stream, and one member makes a new key every hour.
  *
  * <p>A new key reaches all members with their regular exchanges of state, so nodes encrypt with it only after
- * {@link #SETTLING_EXCHANGES} of them. A node that has nevertheless missed it cannot read the packets, and then opens a
- * stream to the sender; see {@link SecureStreams}.
+ * {@link #SETTLING_EXCHANGES} of them. A node that has nevertheless missed it asks for it; see {@link MissingKeys}.
  *
  * <p>A node that starts makes a key, because it may be the first. If another node tells its keys first, that key has
  * never been used, and is forgotten. Otherwise a cluster would collect a key for each of its members.
+ *
+ * <p><b>Access ends with the certificate.</b> Each key carries the earliest expiry and the authorities of all nodes
+ * that it was told to, as found by whoever told it, so this needs no help from the node that loses its access. When
+ * that time passes, or such an authority is not trusted, the key is <i>exposed</i> for good. A new key is then passed
+ * on at once and replaces it within seconds. Members of the older release cannot follow at that pace, so it takes as
+ * long as any renewal while there is one.
+ *
+ * <p><b>A shared key is only lent.</b> Nodes without one need it to read the nodes that have it. They do not encrypt
+ * with it, do not pass it on, and forget it unless it is told again, so it ends when no node is configured with it.
  */
 final class PacketKeys {
 
-    static final long RENEWAL_NANOS = Duration.ofHours(1).toNanos();
+    /** The other members with certificates. */
+    interface Cluster {
+
+        /** Whether this node makes the hourly key. */
+        boolean isFirst();
+
+        /** How many members come before this one in replacing an exposed key. */
+        int rank();
+
+        /** Whether a member does not know of exposed keys. */
+        boolean hasOlderRelease();
+
+        /** The time between two regular exchanges of state. */
+        long exchangeNanos();
+
+        /** Opens streams to a few members. */
+        void tellOthers();
+    }
+
+    private static final long SECOND = Duration.ofSeconds(1).toNanos();
+    private static final long MILLISECOND = Duration.ofMillis(1).toNanos();
+    private static final long RENEWAL_NANOS = Duration.ofHours(1).toNanos();
     private static final int SETTLING_EXCHANGES = 10;
+
+    /** The age at which a key takes over from an exposed one, which is then accepted for as long again. */
+    private static final long TAKEOVER_NANOS = 10 * SECOND;
+
+    /** Limits the work if each new key is exposed again, as it is while only some nodes distrust an authority. */
+    private static final long SPACING_NANOS = 15 * SECOND;
+
+    /** Hourly renewals end a key within this time, so later expiries are not urgent. */
+    private static final Duration LIFE = Duration.ofHours(3);
+
+    private static final long LOAN_NANOS = 50 * SECOND;
+    private static final int MAX_SHARED = 8;
+    private static final int MAX_EXPOSED = 12;
+
+    /** Retired keys are told for a while, so that a member that was away stops using them. */
+    private static final int MAX_RETIRED = 4;
+
     private static final int KEY_BYTES = 32;
-    private static final long SECOND = 1_000_000_000;
 
     private final Keyring keyring;
     private final EventLoop loop;
     private final RandomGenerator random;
-    private final BooleanSupplier renews;
-    private final LongSupplier exchangeNanos;
-    private final Map<Bytes, Long> madeAt = new HashMap<>();
-    private boolean shared;
+    private final Access.Trust trust;
+    private final Cluster cluster;
+
+    /** The youngest first. */
+    private final List<Key> keys = new ArrayList<>();
+
+    private final Map<Bytes, Long> lentAt = new LinkedHashMap<>();
+    private final long createdAt;
+    private @Nullable Key encrypting;
+    private boolean told;
+    private boolean mixed;
+    private boolean news;
+    private long spreadAt;
     private Timer next = () -> {};
+    private Timer spreading = () -> {};
 
     /**
      * Creates the keys of a node.
      *
      * @param random as good as for nonces
-     * @param renews whether this node makes the next key for the cluster
-     * @param exchangeNanos the time between two regular exchanges of state
      */
-    PacketKeys(
-            Keyring keyring,
-            EventLoop loop,
-            RandomGenerator random,
-            BooleanSupplier renews,
-            LongSupplier exchangeNanos) {
+    PacketKeys(Keyring keyring, EventLoop loop, RandomGenerator random, Access.Trust trust, Cluster cluster) {
         this.keyring = keyring;
         this.loop = loop;
         this.random = random;
-        this.renews = renews;
-        this.exchangeNanos = exchangeNanos;
+        this.trust = trust;
+        this.cluster = cluster;
+        this.createdAt = loop.nanoTime();
+        this.spreadAt = createdAt - SECOND;
         if (keyring.keys().isEmpty()) {
             make();
+            arrange();
         } else {
-            shared = true; // the other nodes have the configured key, too
+            told = true; // the other nodes have the shared key, too
         }
     }
 
     void start() {
-        next = loop.schedule(exchangeNanos.getAsLong(), this::maintain);
+        next = loop.schedule(SECOND, this::maintain);
     }
 
     void stop() {
         next.cancel();
+        spreading.cancel();
     }
 
     /** What this node tells another one at the start of a stream that it opens. */
-    List<PacketKey> greeting() {
-        return shared ? all() : List.of();
+    KeyGreeting greeting(@Nullable Access peer, boolean detailed) {
+        return told ? tell(peer, detailed) : new KeyGreeting(List.of(), detailed);
     }
 
-    /** What this node tells another one that has opened a stream. */
-    List<PacketKey> answer() {
-        shared = true;
-        return all();
+    /** What this node tells another one that has opened a stream, after it has learned the keys of that one. */
+    KeyGreeting answer(@Nullable Access peer, KeyGreeting theirs) {
+        told = true;
+        if (keys.isEmpty() && theirs.entries().isEmpty()) {
+            make(); // the peer has no shared key
+            arrange();
+        }
+        return tell(peer, theirs.detailed());
     }
 
     /** Takes over the keys of another node. */
-    void learn(List<PacketKey> theirs) {
-        if (theirs.isEmpty()) {
-            return;
+    void learn(@Nullable Access peer, KeyGreeting theirs) {
+        List<Entry> packetKeys = new ArrayList<>();
+        for (Entry entry : theirs.entries()) {
+            if (entry.state() != State.SHARED) {
+                packetKeys.add(entry);
+            } else if (lentAt.size() < MAX_SHARED || lentAt.containsKey(entry.key())) {
+                lentAt.put(entry.key(), loop.nanoTime());
+            }
         }
-        if (!shared) {
-            madeAt.clear();
-            shared = true;
+        if (!told && !packetKeys.isEmpty()) {
+            keys.clear();
+            encrypting = null;
         }
-        long now = loop.nanoTime();
-        for (PacketKey one : theirs) {
-            if (madeAt.size() < PacketKey.MAX_KEYS || madeAt.containsKey(one.key())) {
-                madeAt.merge(one.key(), now - one.ageSeconds() * SECOND, Math::min);
+        told |= !theirs.entries().isEmpty();
+        // The known keys first, because those that turn out to be exposed make room.
+        packetKeys.forEach(entry -> find(entry.key()).ifPresent(key -> key.merge(entry, peer)));
+        boolean learned = false;
+        for (Entry entry : packetKeys) {
+            if (find(entry.key()).isEmpty() && (entry.state() != State.GOOD || good().count() < PacketKey.MAX_KEYS)) {
+                Key key = new Key(entry.key());
+                keys.add(key);
+                key.merge(entry, peer);
+                key.neverAccepted = entry.state() == State.RETIRED;
+                learned |= entry.state() == State.GOOD;
             }
         }
         arrange();
+        if (learned && accepted().anyMatch(key -> key.exposed)) {
+            spreadSoon();
+        }
+        news |= learned && !theirs.detailed(); // members will answer with the details
     }
 
-    private List<PacketKey> all() {
-        long now = loop.nanoTime();
-        return Stream.concat(
-                        keyring.keys().stream().map(key -> new PacketKey(key, PacketKey.OLDEST_SECONDS)),
-                        youngestFirst()
-                                .filter(key -> !keyring.keys().contains(key))
-                                .map(key -> new PacketKey(key, (now - made(key)) / SECOND)))
-                .limit(PacketKey.MAX_KEYS)
-                .toList();
+    /**
+     * Whether members have stopped encrypting with a key that is still accepted. A node without access can no longer read
+     * their answers then, and takes them for dead.
+     */
+    boolean isAbandoned(Bytes key) {
+        return !mixed
+                && find(key).filter(known -> known.exposed).isPresent()
+                && good().anyMatch(successor -> successor.age() >= TAKEOVER_NANOS);
+    }
+
+    private KeyGreeting tell(@Nullable Access peer, boolean detailed) {
+        keys.forEach(key -> key.heldBy(peer));
+        return new KeyGreeting(
+                Stream.concat(
+                                keyring.keys().stream().limit(MAX_SHARED).map(Entry::shared),
+                                keys.stream().map(Key::entry))
+                        .toList(),
+                detailed);
     }
 
     private void maintain() {
-        next = loop.schedule(exchangeNanos.getAsLong(), this::maintain);
-        long now = loop.nanoTime();
-        if (renews.getAsBoolean() && madeAt.values().stream().allMatch(made -> now - made >= RENEWAL_NANOS)) {
-            make();
+        next = loop.schedule(SECOND, this::maintain);
+        boolean wasMixed = mixed;
+        mixed = cluster.hasOlderRelease();
+        if (wasMixed && !mixed) {
+            // Those members have not recorded whom they told the keys.
+            keys.stream().filter(key -> key.isAccepted(true)).forEach(Key::exposeAnew);
         }
-        // The last two settled keys are in use; others may have settled a moment earlier or later.
-        youngestFirst().filter(this::isSettled).skip(2).toList().forEach(madeAt::remove);
         arrange();
+        if (needsReplacement()) {
+            make();
+            arrange();
+            news = true;
+        } else if (needsRenewal()) {
+            make();
+            arrange();
+        }
+        if (news) {
+            spread();
+        }
+    }
+
+    private boolean needsRenewal() {
+        if (keys.isEmpty()) {
+            return loop.nanoTime() - createdAt >= cluster.exchangeNanos() && cluster.isFirst();
+        }
+        return keys.get(0).age() >= RENEWAL_NANOS && cluster.isFirst();
+    }
+
+    /** All members may notice at once. Each second, twice as many get their turn, so that only a few make a key. */
+    private boolean needsReplacement() {
+        if (keys.isEmpty() || good().findAny().isPresent()) {
+            return false;
+        }
+        Key youngest = keys.get(0);
+        long spacing = mixed ? settlingNanos() : SPACING_NANOS;
+        long waited = Math.min(loop.nanoTime() - youngest.exposedAt, youngest.age() - spacing);
+        return waited >= SECOND * (Integer.SIZE - Integer.numberOfLeadingZeros(cluster.rank()));
     }
 
     private void make() {
         byte[] key = new byte[KEY_BYTES];
         random.nextBytes(key);
-        madeAt.put(Bytes.of(key), loop.nanoTime());
-        arrange();
+        keys.add(0, new Key(Bytes.of(key)));
     }
 
-    /** Encrypts with the youngest key that all members have; while there is none, with the oldest. */
+    private void spreadSoon() {
+        news = true;
+        if (loop.nanoTime() - spreadAt >= SECOND) {
+            spreading.cancel();
+            spreading = loop.schedule(0, this::spread);
+        }
+    }
+
+    private void spread() {
+        news = false;
+        spreadAt = loop.nanoTime();
+        spreading.cancel();
+        cluster.tellOthers();
+    }
+
+    /** Brings the states of the keys up to date, and gives the keyring those that are accepted. */
     private void arrange() {
-        List<Bytes> keys = youngestFirst().toList();
+        keys.sort(Comparator.comparingLong((Key key) -> key.madeAt).reversed());
+        markExposed();
+        // The last two settled keys are in use; others may have settled a moment earlier or later.
+        forget(good().filter(Key::isSettled).skip(2));
+        forget(accepted().filter(key -> key.exposed && key != encrypting).skip(MAX_EXPOSED - 1));
+        forget(keys.stream().filter(key -> !key.isAccepted(mixed)).skip(MAX_RETIRED));
+        long now = loop.nanoTime();
+        lentAt.values().removeIf(at -> now - at >= LOAN_NANOS || !keyring.keys().isEmpty());
         if (keys.isEmpty()) {
             return;
         }
-        Bytes encrypting = keys.stream().filter(this::isSettled).findFirst().orElse(keys.get(keys.size() - 1));
-        keyring.packetKeys(Stream.concat(Stream.of(encrypting), keys.stream().filter(key -> !key.equals(encrypting)))
+        if (accepted().findAny().isEmpty()) {
+            make(); // an empty keyring would turn encryption off
+        }
+        Key chosen = choose();
+        encrypting = chosen;
+        keyring.packetKeys(Stream.concat(
+                        Stream.concat(Stream.of(chosen), accepted()).map(key -> key.bytes), lentAt.keySet().stream())
+                .distinct()
                 .toList());
     }
 
-    private boolean isSettled(Bytes key) {
-        return loop.nanoTime() - made(key) >= SETTLING_EXCHANGES * exchangeNanos.getAsLong();
+    /** Whoever has a key may have the older ones, too. */
+    private void markExposed() {
+        long second = loop.calendarTime().getEpochSecond();
+        boolean exposed = false;
+        for (Key key : keys) {
+            exposed |= key.exposed
+                    || second > key.until
+                    || !key.authorities.stream().allMatch(trust::trusts);
+            if (exposed) {
+                key.expose();
+            }
+        }
+        if (good().findAny().isPresent()) {
+            for (Key key : keys) {
+                if (key.exposed && !key.replaced && !key.neverAccepted) {
+                    key.replaced = true;
+                    key.replacedAt = loop.nanoTime();
+                    spreadSoon();
+                }
+            }
+        }
     }
 
-    private Stream<Bytes> youngestFirst() {
-        return madeAt.keySet().stream()
-                .sorted(Comparator.comparingLong(this::made).reversed());
+    /** The youngest good key that all members have. While there is none, the one that most of them are likely to have. */
+    private Key choose() {
+        long takeover = mixed ? settlingNanos() : TAKEOVER_NANOS;
+        return good().filter(Key::isSettled)
+                .findFirst()
+                .or(() -> oldest(good().filter(key -> key.age() >= takeover)))
+                .or(() -> good().filter(key -> key == encrypting && key.age() >= TAKEOVER_NANOS)
+                        .findFirst())
+                .or(() -> accepted().filter(key -> key.age() >= takeover).findFirst())
+                .or(() -> oldest(accepted()))
+                .orElseThrow();
     }
 
-    private long made(Bytes key) {
-        return madeAt.getOrDefault(key, 0L);
+    private static Optional<Key> oldest(Stream<Key> youngestFirst) {
+        return youngestFirst.reduce((younger, older) -> older);
+    }
+
+    private void forget(Stream<Key> some) {
+        keys.removeAll(some.toList());
+    }
+
+    private Optional<Key> find(Bytes bytes) {
+        return keys.stream().filter(key -> key.bytes.equals(bytes)).findFirst();
+    }
+
+    private Stream<Key> good() {
+        return keys.stream().filter(key -> !key.exposed);
+    }
+
+    private Stream<Key> accepted() {
+        return keys.stream().filter(key -> key.isAccepted(mixed));
+    }
+
+    private long settlingNanos() {
+        return SETTLING_EXCHANGES * cluster.exchangeNanos();
+    }
+
+    private final class Key {
+
+        final Bytes bytes;
+        final Set<Long> authorities = new LinkedHashSet<>();
+        long until = KeyGreeting.NO_END;
+        long madeAt = loop.nanoTime();
+        boolean exposed;
+        long exposedAt;
+
+        /** Whether this node has had a good key at some time since this one was exposed. */
+        boolean replaced;
+
+        long replacedAt;
+
+        /** Whether it was already retired when this node learned it. */
+        boolean neverAccepted;
+
+        Key(Bytes bytes) {
+            this.bytes = bytes;
+        }
+
+        long age() {
+            return loop.nanoTime() - madeAt;
+        }
+
+        boolean isSettled() {
+            return age() >= settlingNanos();
+        }
+
+        boolean isAccepted(boolean byOlderRelease) {
+            // Those members choose their key only once in each exchange.
+            long nanos = byOlderRelease ? settlingNanos() + 2 * cluster.exchangeNanos() : 2 * TAKEOVER_NANOS;
+            return !neverAccepted && (!replaced || loop.nanoTime() - replacedAt < nanos);
+        }
+
+        void expose() {
+            if (!exposed) {
+                exposeAnew();
+            }
+        }
+
+        void exposeAnew() {
+            exposed = true;
+            exposedAt = loop.nanoTime();
+            replaced = false;
+            authorities.clear();
+        }
+
+        void merge(Entry entry, @Nullable Access teller) {
+            madeAt = Math.min(madeAt, loop.nanoTime() - entry.ageMillis() * MILLISECOND);
+            until = Math.min(until, entry.until());
+            if (entry.state() != State.GOOD) {
+                expose();
+            } else if (!exposed) {
+                authorities.addAll(entry.authorities());
+                heldBy(teller);
+            }
+        }
+
+        /** What only this node knows is passed on soon, because it may stop at any time. */
+        void heldBy(@Nullable Access holder) {
+            if (holder != null && !exposed) {
+                long end = holder.until().getEpochSecond();
+                news |= end < until
+                        && holder.until().isBefore(loop.calendarTime().plus(LIFE));
+                news |= authorities.add(holder.authority()) && authorities.size() > 1;
+                until = Math.min(until, end);
+            }
+        }
+
+        Entry entry() {
+            State state = !exposed ? State.GOOD : isAccepted(mixed) ? State.EXPOSED : State.RETIRED;
+            return new Entry(bytes, state, age() / MILLISECOND, until, List.copyOf(authorities));
+        }
     }
 }

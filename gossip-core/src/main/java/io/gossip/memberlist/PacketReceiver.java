@@ -1,6 +1,7 @@
 package io.gossip.memberlist;
 
 import io.gossip.runtime.Printable;
+import io.gossip.wire.Bytes;
 import io.gossip.wire.Message;
 import io.gossip.wire.Message.Ack;
 import io.gossip.wire.Message.Alive;
@@ -15,7 +16,7 @@ import io.gossip.wire.WireException;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.util.function.BiConsumer;
-import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Decodes packets and passes each message to the component that handles it.
@@ -38,13 +39,18 @@ final class PacketReceiver implements PacketFraming.Sink {
     private final IndirectPings indirectPings;
     private final Runnable pinged;
     private final BiConsumer<String, InetSocketAddress> stranger;
-    private final Consumer<InetSocketAddress> unreadable;
+    private final @Nullable MissingKeys missingKeys;
+    private final @Nullable PacketKeys packetKeys;
     private final PacketSender sender;
     private final Corrections corrections;
     private final Application application;
     private final BadInput badInput;
     private final MemberlistMetrics metrics;
     private InetSocketAddress source = new InetSocketAddress(0);
+
+    /** The current packet, as long as it may be kept for want of a key. */
+    private @Nullable ByteBuffer unread;
+
     private boolean misdirected;
     private boolean closed;
 
@@ -58,7 +64,8 @@ final class PacketReceiver implements PacketFraming.Sink {
             IndirectPings indirectPings,
             Runnable pinged,
             BiConsumer<String, InetSocketAddress> stranger,
-            Consumer<InetSocketAddress> unreadable,
+            @Nullable MissingKeys missingKeys,
+            @Nullable PacketKeys packetKeys,
             PacketSender sender,
             Corrections corrections,
             Application application,
@@ -74,7 +81,8 @@ final class PacketReceiver implements PacketFraming.Sink {
         this.indirectPings = indirectPings;
         this.pinged = pinged;
         this.stranger = stranger;
-        this.unreadable = unreadable;
+        this.missingKeys = missingKeys;
+        this.packetKeys = packetKeys;
         this.sender = sender;
         this.corrections = corrections;
         this.application = application;
@@ -88,10 +96,16 @@ final class PacketReceiver implements PacketFraming.Sink {
             badInput.overloaded(from, "packets");
             return;
         }
+        read(from, packet, false);
+    }
+
+    private void read(InetSocketAddress from, ByteBuffer packet, boolean senderWasAsked) {
         source = from;
+        unread = senderWasAsked || closed ? null : packet;
         misdirected = false;
         corrections.nextPacket();
         framing.open(packet, this);
+        unread = null;
     }
 
     /** Ignores all further messages, including the rest of a packet during which the node is shut down. */
@@ -101,16 +115,19 @@ final class PacketReceiver implements PacketFraming.Sink {
 
     @Override
     public void rejected(WireException why) {
-        badInput.rejected(source, why);
+        ByteBuffer packet = unread;
+        unread = null;
         // While moving to encryption, packets that cannot be decrypted are taken for unencrypted ones.
-        if (why.reason() == WireException.Reason.ENCRYPTION || acceptsUnencrypted) {
-            unreadable.accept(source);
+        boolean lacksKey = why.reason() == WireException.Reason.ENCRYPTION || acceptsUnencrypted;
+        if (!lacksKey || packet == null || missingKeys == null || !missingKeys.keep(source, packet, this::read)) {
+            badInput.rejected(source, why);
         }
     }
 
     @Override
     public void message(Message message) {
-        if (closed || misdirected) {
+        unread = null;
+        if (closed || misdirected || isAccusationWithoutAccess(message)) {
             return;
         }
         if (message instanceof Ping ping) {
@@ -134,6 +151,15 @@ final class PacketReceiver implements PacketFraming.Sink {
         } else {
             badInput.refused(source, "message", message.getClass().getSimpleName() + " does not belong in a packet");
         }
+    }
+
+    /** A node that has just lost its access cannot read the answers to its probes, and would accuse every member. */
+    private boolean isAccusationWithoutAccess(Message message) {
+        if (packetKeys == null || !(message instanceof Suspect || message instanceof Dead)) {
+            return false;
+        }
+        Bytes key = framing.openedWith();
+        return key != null && packetKeys.isAbandoned(key);
     }
 
     /**

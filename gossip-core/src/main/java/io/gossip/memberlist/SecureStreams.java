@@ -1,5 +1,6 @@
 package io.gossip.memberlist;
 
+import io.gossip.internal.Access;
 import io.gossip.internal.ConnectListener;
 import io.gossip.runtime.EventLoop;
 import io.gossip.transport.Connection;
@@ -9,15 +10,14 @@ import io.gossip.wire.FramingConfig;
 import io.gossip.wire.Keyring;
 import io.gossip.wire.Message;
 import io.gossip.wire.MessageCodec;
-import io.gossip.wire.PacketKey;
 import io.gossip.wire.StreamFraming;
 import io.gossip.wire.WireException;
 import io.gossip.wire.WireOutput;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
-import java.util.List;
 import java.util.function.Function;
 import java.util.random.RandomGenerator;
+import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -108,7 +108,7 @@ final class SecureStreams {
                                 (nanos, attempt) -> transport.connectSecurely(to, nanos, attempt),
                                 (nanos, attempt) -> transport.connectOverQuic(to, nanos, attempt),
                                 timeoutNanos,
-                                new Greeting(handler, false))
+                                new Greeting(handler, to))
                         .start(member != null);
                 return;
             }
@@ -118,7 +118,7 @@ final class SecureStreams {
 
     void connectOverTcp(InetSocketAddress to, boolean tls, long timeoutNanos, ConnectionHandler handler) {
         if (tls) {
-            transport.connectSecurely(to, timeoutNanos, new Greeting(handler, false));
+            transport.connectSecurely(to, timeoutNanos, new Greeting(handler, to));
         } else {
             transport.connect(to, timeoutNanos, handler);
         }
@@ -126,7 +126,12 @@ final class SecureStreams {
 
     /** Returns the handler of an accepted stream: with TLS, it starts with the keys of both nodes. */
     ConnectionHandler accepted(Connection connection, ConnectionHandler handler) {
-        return connection.isSecure() ? new Greeting(handler, true) : handler;
+        return connection.isSecure() ? new Greeting(handler, null) : handler;
+    }
+
+    /** The truststore behind a transport. Custom transports check certificates only in their handshakes. */
+    static Access.Trust trustOf(Transport transport) {
+        return transport instanceof Access.Trust trust ? trust : authority -> true;
     }
 
     /** Without a shared key, only certificates show who belongs to the cluster. */
@@ -134,17 +139,21 @@ final class SecureStreams {
         return transport.hasCertificate() && config.keyring().keys().isEmpty();
     }
 
-    /** Exchanges packet keys before the first message. */
+    /**
+     * Exchanges packet keys before the first message, and ends the stream when the peer has no access. The handshake is not
+     * sufficient for that: it checks no certificate if it resumes a session, and a stream may be held for days.
+     */
     private final class Greeting implements ConnectionHandler, ConnectListener {
 
         private final ConnectionHandler next;
-        private final boolean accepted;
+        private final @Nullable InetSocketAddress openedTo;
         private final WireOutput arrived = new WireOutput(0);
         private boolean complete;
+        private @Nullable SSLException refusal;
 
-        Greeting(ConnectionHandler next, boolean accepted) {
+        Greeting(ConnectionHandler next, @Nullable InetSocketAddress openedTo) {
             this.next = next;
-            this.accepted = accepted;
+            this.openedTo = openedTo;
         }
 
         @Override
@@ -156,12 +165,21 @@ final class SecureStreams {
 
         @Override
         public void opened(Connection connection) {
-            connection.send(PacketKey.encode(keys == null ? List.of() : keys.greeting()));
+            if (!admits(connection)) {
+                return;
+            }
+            MemberEntry member = openedTo == null ? null : members.apply(openedTo);
+            boolean detailed = member != null && KeyHolders.readsDetails(member);
+            connection.send(
+                    (keys == null ? KeyGreeting.EMPTY : keys.greeting(accessOf(connection), detailed)).encode());
             next.opened(connection);
         }
 
         @Override
         public void received(Connection connection, ByteBuffer bytes) {
+            if (!admits(connection)) {
+                return;
+            }
             if (complete) {
                 next.received(connection, bytes);
                 return;
@@ -169,15 +187,16 @@ final class SecureStreams {
             arrived.put(bytes);
             ByteBuffer start = arrived.view();
             try {
-                List<PacketKey> theirs = PacketKey.decode(start);
+                KeyGreeting theirs = KeyGreeting.decode(start);
                 if (theirs == null) {
                     return;
                 }
                 complete = true;
                 if (keys != null) {
-                    keys.learn(theirs);
-                    if (accepted) {
-                        connection.send(PacketKey.encode(keys.answer()));
+                    keys.learn(accessOf(connection), theirs);
+                    if (openedTo == null) {
+                        connection.send(
+                                keys.answer(accessOf(connection), theirs).encode());
                     }
                 }
             } catch (WireException e) {
@@ -192,7 +211,33 @@ final class SecureStreams {
 
         @Override
         public void closed(@Nullable Throwable cause) {
-            next.closed(cause);
+            next.closed(refusal == null ? cause : refusal);
+        }
+
+        private boolean admits(Connection connection) {
+            if (!(connection instanceof Access.Source source) || !(transport instanceof Access.Trust trust)) {
+                return true;
+            }
+            Access access = source.peerAccess();
+            if (access != null && access.holds(loop.calendarTime(), trust)) {
+                return true;
+            }
+            if (!complete) {
+                String why = access == null || !trust.trusts(access.authority())
+                        ? "the certificate of the other node comes from an authority that this node does not trust"
+                        : "the certificate of the other node is not valid today: its chain expired at "
+                                + access.until();
+                refusal = new SSLException(why);
+                if (openedTo == null) {
+                    badInput.insecure(connection.remoteAddress(), why);
+                }
+            }
+            connection.abort();
+            return false;
+        }
+
+        private static @Nullable Access accessOf(Connection connection) {
+            return connection instanceof Access.Source source ? source.peerAccess() : null;
         }
     }
 }

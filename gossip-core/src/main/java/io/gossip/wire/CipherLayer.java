@@ -39,6 +39,8 @@ final class CipherLayer {
     private @Nullable Cipher encryption;
     private @Nullable Cipher decryption;
 
+    private @Nullable SecretKeySpec openedWith;
+
     CipherLayer(FramingConfig config, RandomGenerator nonces) {
         this.keyring = config.keyring();
         this.label = config.labelBytes();
@@ -98,6 +100,7 @@ final class CipherLayer {
 
     /** Decrypts with the first key that fits and appends the plain text, which may be empty. */
     void open(ByteBuffer sealed, byte[] prefix, WireOutput out) throws WireException {
+        openedWith = null;
         int start = sealed.position();
         int length = sealed.remaining();
         int sentVersion = length == 0 ? -1 : sealed.get(start);
@@ -113,6 +116,7 @@ final class CipherLayer {
         int plainStart = out.extend(body.remaining() - TAG_BYTES);
         for (SecretKeySpec key : keyring.secretKeys()) {
             if (decrypt(key, prefix, body.duplicate(), out, plainStart)) {
+                openedWith = key;
                 if (sentVersion == 0) {
                     out.truncate(out.length() - checkedPadding(out, plainStart));
                 }
@@ -123,6 +127,12 @@ final class CipherLayer {
         throw new WireException(
                 Reason.ENCRYPTION,
                 "no key on the keyring decrypts it: the sender has a different key or label, or the message is damaged");
+    }
+
+    /** The key that decrypted the last message; null if none did. */
+    @Nullable
+    Bytes openedWith() {
+        return openedWith == null ? null : Bytes.of(openedWith.getEncoded());
     }
 
     private boolean decrypt(SecretKeySpec key, byte[] prefix, ByteBuffer body, WireOutput out, int plainStart) {

@@ -3,6 +3,7 @@ package io.gossip.wire;
 import io.gossip.wire.WireException.Reason;
 import java.nio.ByteBuffer;
 import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The layers around the messages of a packet (protocol reference, section 5.1), outermost first:
@@ -91,6 +92,15 @@ public final class PacketFraming {
         if (decompressed.length() > KEPT_BYTES) {
             decompressed = new WireOutput(0);
         }
+    }
+
+    /**
+     * The key of the packet that is being {@linkplain #open opened}, for its sink.
+     *
+     * @return null if the packet is not encrypted
+     */
+    public @Nullable Bytes openedWith() {
+        return cipher.openedWith();
     }
 
     /**

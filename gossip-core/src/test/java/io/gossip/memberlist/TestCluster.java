@@ -1,5 +1,6 @@
 package io.gossip.memberlist;
 
+import io.gossip.transport.Transport;
 import io.gossip.virtual.VirtualNetwork;
 import io.gossip.virtual.VirtualTime;
 import io.gossip.virtual.VirtualTransport;
@@ -11,6 +12,7 @@ import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 
 /** Nodes {@code n1}, {@code n2} and so on in virtual time; one seed makes the whole run repeatable. */
 final class TestCluster {
@@ -24,6 +26,9 @@ final class TestCluster {
 
     /** Whether nodes that start get a certificate. */
     boolean certificates;
+
+    /** Wraps the transports of nodes with a certificate. */
+    UnaryOperator<Transport> certified = UnaryOperator.identity();
 
     /** Whether nodes that start let callers watch their process. */
     boolean watched;

@@ -41,7 +41,7 @@ final class TestNode {
                 config,
                 new Environment(
                         transport.eventLoop(),
-                        transport,
+                        transport.hasCertificate() ? cluster.certified.apply(transport) : transport,
                         (host, callback) -> {
                             lookups.add(host);
                             cluster.net.resolver().resolve(host, callback);

@@ -1,5 +1,6 @@
 package io.gossip.transport.netty;
 
+import io.gossip.internal.Access;
 import io.gossip.internal.ConnectListener;
 import io.gossip.internal.Holdable;
 import io.gossip.runtime.Timer;
@@ -22,9 +23,12 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.SocketTimeoutException;
 import java.nio.ByteBuffer;
+import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.function.Function;
+import java.util.stream.Stream;
+import javax.net.ssl.SSLPeerUnverifiedException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -42,7 +46,7 @@ import org.slf4j.LoggerFactory;
  * streams. What is queued for it is still sent.
  */
 @SuppressWarnings("FutureReturnValueIgnored") // channelInactive() reports the result of a close
-final class NettyConnection extends InboundHandler implements Connection, Holdable {
+final class NettyConnection extends InboundHandler implements Connection, Holdable, Access.Source {
 
     private static final Logger log = LoggerFactory.getLogger(NettyConnection.class);
 
@@ -76,6 +80,7 @@ final class NettyConnection extends InboundHandler implements Connection, Holdab
     private @Nullable Function<Connection, ConnectionHandler> acceptor;
     private @Nullable InboundLimit countedBy;
     private @Nullable SslHandler tls;
+    private @Nullable Access peerAccess;
     private boolean handshaking;
     private Timer deadline = () -> {};
     private Timer closing = () -> {};
@@ -160,10 +165,27 @@ final class NettyConnection extends InboundHandler implements Connection, Holdab
                 if (!outcome.isSuccess()) {
                     insecure(TlsFailure.explain(outcome.cause()), !client);
                 } else if (state == State.OPEN) {
+                    peerAccess = accessOf(added);
                     then.run();
                 }
             });
         });
+    }
+
+    private @Nullable Access accessOf(SslHandler secured) {
+        try {
+            return node.authorities()
+                    .accessOf(Stream.of(secured.engine().getSession().getPeerCertificates())
+                            .map(X509Certificate.class::cast)
+                            .toList());
+        } catch (SSLPeerUnverifiedException e) {
+            return null;
+        }
+    }
+
+    @Override
+    public @Nullable Access peerAccess() {
+        return peerAccess;
     }
 
     /** The handler of TLS closes the socket, after it has sent the reason. */

@@ -1,5 +1,6 @@
 package io.gossip.transport.netty;
 
+import io.gossip.internal.Access;
 import io.gossip.runtime.LogLimiter;
 import io.gossip.runtime.netty.NettyEventLoop;
 import io.gossip.transport.ConnectionHandler;
@@ -26,6 +27,7 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLEngine;
+import javax.net.ssl.X509TrustManager;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -37,7 +39,7 @@ import org.slf4j.LoggerFactory;
  * collecting them would save nothing and would delay probes. If the operating system accepts no more packets, up to
  * {@link #MAX_UNSENT_PACKET_BYTES} are queued; further ones fail.
  */
-public final class NettyTransport implements Transport {
+public final class NettyTransport implements Transport, Access.Trust {
 
     private static final Logger log = LoggerFactory.getLogger(NettyTransport.class);
 
@@ -64,13 +66,19 @@ public final class NettyTransport implements Transport {
             InetSocketAddress address,
             NettyTransportConfig config,
             @Nullable Supplier<SSLEngine> engines,
-            @Nullable QuicConfig quicConfig) {
+            @Nullable QuicConfig quicConfig,
+            @Nullable Supplier<X509TrustManager> trusted) {
         this.loop = loop;
         this.config = config;
         this.allClosed = loop.nettyLoop().newPromise();
         LogLimiter limiter = new LogLimiter(loop);
         this.streams = new StreamContext(
-                loop, limiter, config, engines == null ? null : new TlsStreams(engines), this::tellInsecure);
+                loop,
+                limiter,
+                config,
+                engines == null ? null : new TlsStreams(engines),
+                new Authorities(trusted),
+                this::tellInsecure);
         this.limit = new InboundLimit(
                 loop,
                 limiter,
@@ -119,10 +127,39 @@ public final class NettyTransport implements Transport {
             NettyTransportConfig config,
             @Nullable Supplier<SSLEngine> engines,
             @Nullable QuicConfig quic) {
+        return bind(
+                loop,
+                address,
+                config,
+                engines,
+                quic,
+                quic == null ? null : () -> quic.certificates().get().trusted());
+    }
+
+    /**
+     * Binds an address like {@link #bind(NettyEventLoop, InetSocketAddress, NettyTransportConfig, Supplier, QuicConfig)},
+     * for a node that ends the access of others when their authority is removed from its truststore.
+     *
+     * @param loop the node's loop, on which everything will run
+     * @param address a resolved address; with port 0, a port that is free for both protocols is chosen
+     * @param config the limits
+     * @param engines creates the engine of each stream with TLS, on the loop; null if the node has no certificate
+     * @param quic the settings of QUIC, which needs {@code engines} as well; null for none
+     * @param trusted returns the trust manager that new engines use, on the loop; null if it is not known
+     * @return a transport, inactive until started
+     * @throws io.gossip.transport.BindFailedException if the address cannot be bound
+     */
+    public static NettyTransport bind(
+            NettyEventLoop loop,
+            InetSocketAddress address,
+            NettyTransportConfig config,
+            @Nullable Supplier<SSLEngine> engines,
+            @Nullable QuicConfig quic,
+            @Nullable Supplier<X509TrustManager> trusted) {
         if (loop.inEventLoop()) {
             throw new IllegalStateException("bind() blocks and cannot be called on the event loop");
         }
-        return new NettyTransport(loop, address, config, engines, quic);
+        return new NettyTransport(loop, address, config, engines, quic, trusted);
     }
 
     /**
@@ -205,6 +242,11 @@ public final class NettyTransport implements Transport {
     @Override
     public boolean hasCertificate() {
         return streams.tls() != null;
+    }
+
+    @Override
+    public boolean trusts(long authority) {
+        return streams.authorities().trusts(authority);
     }
 
     @Override

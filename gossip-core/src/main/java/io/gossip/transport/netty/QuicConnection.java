@@ -1,5 +1,6 @@
 package io.gossip.transport.netty;
 
+import io.gossip.internal.Access;
 import io.gossip.runtime.Timer;
 import io.gossip.runtime.netty.NettyEventLoop;
 import io.gossip.transport.ConnectionHandler;
@@ -61,6 +62,7 @@ final class QuicConnection extends InboundHandler {
     private final List<byte[]> unacknowledged = new ArrayList<>();
     private @Nullable QuicChannel channel;
     private State state = State.HANDSHAKE;
+    private @Nullable Access peerAccess;
     private int maxDatagramBytes;
     private Timer deadline;
     private @Nullable Timer silence;
@@ -85,9 +87,15 @@ final class QuicConnection extends InboundHandler {
         return maxDatagramBytes;
     }
 
-    /** Whether new streams may use this connection. Retires it if the peer's certificate is no longer valid. */
+    @Nullable
+    Access peerAccess() {
+        return peerAccess;
+    }
+
+    /** Whether packets and new streams may use this connection. Retires it if the peer's certificate is no longer valid. */
     boolean isUsable() {
-        if (state == State.OPEN && !endpoint.tls.trusts(channel(), loop.calendarTime())) {
+        if (state == State.OPEN
+                && (peerAccess == null || !peerAccess.holds(loop.calendarTime(), endpoint.node.authorities()))) {
             retire();
         }
         return state == State.HANDSHAKE || state == State.OPEN;
@@ -99,7 +107,7 @@ final class QuicConnection extends InboundHandler {
      * @return false if the connection is not open, or the packet is too large for it
      */
     boolean send(ByteBuffer packet) {
-        if (state != State.OPEN || packet.remaining() > maxDatagramBytes) {
+        if (!isUsable() || state != State.OPEN || packet.remaining() > maxDatagramBytes) {
             return false;
         }
         byte[] bytes = new byte[packet.remaining()];
@@ -224,6 +232,7 @@ final class QuicConnection extends InboundHandler {
     public void channelActive(ChannelHandlerContext ctx) {
         if (state == State.HANDSHAKE) {
             state = State.OPEN;
+            peerAccess = QuicTls.access(channel());
             deadline.cancel();
             handshakeEnded.trySuccess(null);
             endpoint.opened(this);

@@ -55,8 +55,8 @@ final class QuicEndpoint {
     private static final int QUEUED_DATAGRAMS = 256;
 
     final StreamContext node;
-    final QuicTls tls;
 
+    private final QuicTls tls;
     private final Channel udp;
     private final InboundLimit limit;
     private final DatagramReceiver packets;

@@ -1,5 +1,6 @@
 package io.gossip.transport.netty;
 
+import io.gossip.internal.Access;
 import io.gossip.runtime.Timer;
 import io.gossip.transport.Connection;
 import io.gossip.transport.ConnectionHandler;
@@ -28,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  * normally when both ends have closed it, which shows that the peer has received everything.
  */
 @SuppressWarnings("FutureReturnValueIgnored") // there is nothing to do if a reset fails
-final class QuicStream extends InboundHandler implements Connection {
+final class QuicStream extends InboundHandler implements Connection, Access.Source {
 
     private static final int ABORTED = 1;
 
@@ -111,6 +112,11 @@ final class QuicStream extends InboundHandler implements Connection {
     @Override
     public boolean isSecure() {
         return true;
+    }
+
+    @Override
+    public @Nullable Access peerAccess() {
+        return connection.peerAccess();
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.gossip.transport.netty;
 
+import io.gossip.internal.Access;
 import io.gossip.transport.netty.QuicConfig.Certificates;
 import io.netty.handler.codec.quic.QuicChannel;
 import io.netty.handler.codec.quic.QuicSslContext;
@@ -9,7 +10,6 @@ import io.netty.handler.ssl.ClientAuth;
 import java.net.Socket;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
-import java.time.Instant;
 import java.util.List;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLEngine;
@@ -22,13 +22,11 @@ final class QuicTls {
 
     private static final String APPLICATION_PROTOCOL = "gossip/1";
 
-    /** Under this name a session has the result of the check: an {@link Acceptance} or the exception. */
+    /** Under this name a session has the result of the check: an {@link Access} or the exception. */
     private static final String VERDICT = "io.gossip.verdict";
 
     /** TLS 1.3 negotiates no key exchange that restricts the use of a certificate. */
     private static final String KEY_EXCHANGE = "UNKNOWN";
-
-    private record Acceptance(Instant until, List<X509Certificate> authorities) {}
 
     private record Contexts(Certificates certificates, QuicSslContext client, QuicSslContext server) {
 
@@ -65,14 +63,9 @@ final class QuicTls {
         return current().server.newEngine(channel.alloc());
     }
 
-    /**
-     * Whether the peer's certificate was accepted, and would be accepted again. A connection can last longer than a
-     * certificate, or than the trust in its authority.
-     */
-    boolean trusts(QuicChannel channel, Instant now) {
-        return verdict(channel) instanceof Acceptance accepted
-                && now.isBefore(accepted.until)
-                && List.of(certificates.get().trusted().getAcceptedIssuers()).containsAll(accepted.authorities);
+    /** What the peer's certificate was accepted for; null if none was checked, as in a resumed session. */
+    static @Nullable Access access(QuicChannel channel) {
+        return verdict(channel) instanceof Access access ? access : null;
     }
 
     /** Why this node has rejected the peer's certificate; the native library does not pass that on. */
@@ -113,8 +106,10 @@ final class QuicTls {
                 engine.getSession().putValue(VERDICT, e);
                 throw e;
             }
-            Instant until = chain[0].getNotAfter().toInstant();
-            engine.getSession().putValue(VERDICT, new Acceptance(until, List.of(getAcceptedIssuers())));
+            Access access = Authorities.accessOf(List.of(chain), trusted);
+            if (access != null) {
+                engine.getSession().putValue(VERDICT, access);
+            }
         }
 
         @Override

@@ -19,6 +19,7 @@ import org.slf4j.LoggerFactory;
  * @param limiter limits the log
  * @param config the limits
  * @param tls adds TLS to a stream, or null if this node has no certificate
+ * @param authorities the current truststore
  * @param onInsecure called with the reason when a handshake that a peer has started fails
  */
 record StreamContext(
@@ -26,6 +27,7 @@ record StreamContext(
         LogLimiter limiter,
         NettyTransportConfig config,
         @Nullable TlsStreams tls,
+        Authorities authorities,
         BiConsumer<InetSocketAddress, String> onInsecure) {
 
     private static final Logger log = LoggerFactory.getLogger(NettyConnection.class);
