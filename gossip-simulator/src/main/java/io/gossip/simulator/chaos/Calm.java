@@ -215,6 +215,10 @@ final class Calm {
         simulation.advance(duration);
     }
 
+    boolean isPing(Packet packet) {
+        return List.of(checker.describe(packet).split("\\+", -1)).contains("Ping");
+    }
+
     void count(String what) {
         checker.coverage().count(what);
     }

@@ -101,6 +101,10 @@ public record ChaosSettings(
             if (ofSerf.nextBoolean()) {
                 drills.add(Drill.RESUME);
             }
+            drills.add(Drill.FIRST_EVENT);
+        }
+        if (new Chance(seed).stream("lone seed").nextInt(3) == 0) {
+            drills.add(Drill.LONE_SEED);
         }
         return new ChaosSettings(
                 profile < 5 ? Profile.LAN : profile < 7 ? Profile.LOCAL : profile < 8 ? Profile.WAN : Profile.HASTY,
@@ -124,7 +128,7 @@ public record ChaosSettings(
 
     private static List<Drill> drills(RandomGenerator random, boolean encrypted, boolean applications) {
         List<Drill> left = new ArrayList<>(List.of(Drill.values()));
-        left.removeAll(List.of(Drill.EVENT, Drill.RESUME)); // only in runs with Serf
+        left.removeAll(List.of(Drill.EVENT, Drill.RESUME, Drill.FIRST_EVENT, Drill.LONE_SEED)); // drawn apart
         left.remove(encrypted ? Drill.ENCRYPTION : Drill.KEYS);
         // Twice, as the other one of the two never fits these settings.
         left.add(encrypted ? Drill.KEYS : Drill.ENCRYPTION);

@@ -255,7 +255,11 @@ public enum Drill {
         RollOuts.run(calm, RollOut.What.LABEL, 1, Budget::merge);
     }),
     /** All processes change their version, in two rounds of restarts. */
-    UPGRADE(2, RollOuts::fit, calm -> RollOuts.run(calm, RollOut.What.VERSION, 2, Budget::agreement));
+    UPGRADE(2, RollOuts::fit, calm -> RollOuts.run(calm, RollOut.What.VERSION, 2, Budget::agreement)),
+    /** A process is killed, and starts again as its own only seed before other nodes notice. It gets no earlier events. */
+    LONE_SEED(1, FirstSeconds::restartLoneSeed),
+    /** A new process sends a user event before it has joined. A member that joined after an earlier event must not take it for old. */
+    FIRST_EVENT(1, calm -> calm.simulation.hasSerf(), FirstSeconds::sendEventAtTheStart);
 
     private final int otherNodes;
 

@@ -35,7 +35,11 @@ public enum Liveness {
     /** Roll-outs. */
     L15("keys, encryption, labels and versions are rolled out without a failure", "keys, encryption, labels, upgrade"),
     /** Pauses. */
-    L16("a node that resumes after a pause declares no other dead, and is alive for all again", "freeze");
+    L16("a node that resumes after a pause declares no other dead, and is alive for all again", "freeze"),
+    /** Restarts of the only seed. */
+    L17("a restarted seed knows all members within two seconds of the first probe", "lone seed"),
+    /** Events at the start. */
+    L18("a user event that a node sends before it has joined reaches all nodes", "first event");
 
     private final String meaning;
     private final String part;

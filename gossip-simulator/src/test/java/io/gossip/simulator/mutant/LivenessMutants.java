@@ -208,6 +208,18 @@ final class LivenessMutants {
                         "a pause counts as silence of the others",
                         replace("MemberlistNode.stalled", StubMethod.INSTANCE),
                         "nodes 5" + HASTY + ", drills freeze: ",
-                        6));
+                        6),
+                new Mutant(
+                        "L17",
+                        "probes of unknown members are only answered",
+                        replace("Rejoiner.pingedByStranger", StubMethod.INSTANCE),
+                        "nodes 5, profile lan, packet 1400, drills lone-seed: ",
+                        3),
+                new Mutant(
+                        "L18",
+                        "events do not wait for the first join",
+                        replace("io.gossip.serf.SerfNode.eventsMustWait", FixedValue.value(false)),
+                        "nodes 5" + HASTY + ", serf, drills event first-event: ",
+                        1));
     }
 }

@@ -394,6 +394,12 @@ final class SafetyMutants {
                         "nodes 8" + SERF,
                         1),
                 new Mutant(
+                        "S24",
+                        "a restarted seed gets earlier events",
+                        replace("io.gossip.serf.UserEvents.joined", StubMethod.INSTANCE),
+                        "nodes 5, profile hasty, packet 1400, serf, drills lone-seed: ",
+                        1),
+                new Mutant(
                         "S29",
                         "an incomplete last line makes a snapshot unreadable",
                         replace("io.gossip.snapshot.Snapshot.mayBegin", FixedValue.value(false)),
