@@ -1,118 +1,184 @@
 package io.gossip;
 
 import io.gossip.discovery.Catalog;
+import io.gossip.internal.ChainedProofs;
 import io.gossip.memberlist.Identities;
 import io.gossip.runtime.ConfigurationException;
 import io.gossip.runtime.DaemonThreadFactory;
 import io.gossip.runtime.EventLoop;
+import io.gossip.runtime.Printable;
 import io.gossip.serf.Member;
 import io.gossip.serf.MemberStatus;
 import io.gossip.serf.Tags;
 import io.gossip.wire.Bytes;
 import io.gossip.wire.Message.Alive;
 import io.gossip.wire.Versions;
-import java.io.ByteArrayInputStream;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
+import java.security.MessageDigest;
 import java.security.PrivateKey;
 import java.security.Signature;
-import java.security.cert.CertPath;
-import java.security.cert.CertPathValidator;
-import java.security.cert.CertificateFactory;
-import java.security.cert.PKIXParameters;
 import java.security.cert.X509Certificate;
-import java.util.ArrayList;
+import java.time.Instant;
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
-import javax.naming.InvalidNameException;
-import javax.naming.ldap.LdapName;
-import javax.naming.ldap.Rdn;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Binds the names of nodes and services to certificates (protocol reference, section 12.6). An announcement carries the
- * certificate of its author and a signature with its key, so it can be checked wherever it arrives.
- *
- * <p>A certificate for {@code billing}, or for {@code billing.example.com}, covers the service {@code billing} and the
- * nodes {@code billing} and {@code billing-…}.
+ * Binds the names of nodes and services to certificates (protocol reference, section 12.6). A proof is the chain of its
+ * author and a signature with its key, so it can be checked wherever it arrives.
  */
-final class CertificateIdentities implements Identities {
+final class CertificateIdentities implements Identities, ChainedProofs {
 
     private static final Logger log = LoggerFactory.getLogger(CertificateIdentities.class);
 
+    /** That of an RSA key of 4,096 bits. It fits into a packet beside all tags. */
+    private static final int MAX_SIGNATURE_BYTES = 512;
+
     private static final int MOST_WAITING = 1_000;
     private static final int MOST_KNOWN = 4_096;
-    private static final int DNS_NAME = 2;
+    private static final String PROPERTY = "credentials";
 
     private final Supplier<Credentials> credentials;
     private final boolean required;
     private final byte[] label;
+    private final String node;
     private final EventLoop loop;
     private final Executor executor;
 
-    /** The certificates that were found valid, by their bytes. Only used by the executor's thread. */
-    private final Map<Bytes, X509Certificate> known = new LinkedHashMap<>(16, 0.75f, true) {
+    /** The chains that were found valid, by their hashes. Only used by the executor's thread. */
+    private final Map<Bytes, CertifiedKey> known = new LinkedHashMap<>(16, 0.75f, true) {
         private static final long serialVersionUID = 1L;
 
         @Override
-        protected boolean removeEldestEntry(Map.Entry<Bytes, X509Certificate> eldest) {
+        protected boolean removeEldestEntry(Map.Entry<Bytes, CertifiedKey> eldest) {
             return size() > MOST_KNOWN;
         }
     };
 
-    private KeyStore authoritiesOfKnown;
+    private @Nullable KeyStore authoritiesOfKnown;
     private String lastWarning = "";
+    private Own own;
+
+    // Written on the event loop, and read for a renewal on any thread.
+    private volatile int roomForSignature = MAX_SIGNATURE_BYTES;
+    private volatile Collection<String> offered = List.of();
+
+    /** What is derived from this node's credentials, once for each renewal. */
+    private record Own(Credentials credentials, Bytes chain, int signatureBytes, boolean needsIntermediate) {
+
+        static Own of(Credentials credentials) {
+            try {
+                return new Own(
+                        credentials,
+                        CertifiedKey.encode(credentials.chain(), credentials.authorities()),
+                        sign(credentials.key(), new byte[1]).length,
+                        !CertifiedKey.isIssuedDirectly(credentials.certificate(), credentials.authorities()));
+            } catch (GeneralSecurityException e) {
+                throw new ConfigurationException(PROPERTY, "unusable: " + e.getMessage(), "a key that can sign");
+            }
+        }
+    }
 
     /**
      * Creates the identities of a node.
      *
      * @param node the name of this node
-     * @throws ConfigurationException if its certificate does not cover the name, or is too long for gossip
+     * @throws ConfigurationException if its certificate is not valid, does not cover the name, or is too long
      */
     CertificateIdentities(
             Supplier<Credentials> credentials, boolean required, String label, String node, EventLoop loop) {
         this.credentials = credentials;
         this.required = required;
         this.label = label.getBytes(StandardCharsets.UTF_8);
+        this.node = node;
         this.loop = loop;
         this.executor = DaemonThreadFactory.executor("gossip-" + node + "-identities", 1, MOST_WAITING);
-        Credentials own = credentials.get();
-        this.authoritiesOfKnown = own.authorities();
+        this.own = Own.of(credentials.get());
+        requireUsable(own);
+    }
+
+    /**
+     * Checks a renewal like the certificate of a start, and that it can prove what this node announces now. May be called
+     * on any thread.
+     *
+     * @throws ConfigurationException if other nodes would ignore this one after the renewal
+     */
+    void requireUsable(Credentials renewed, Credentials inUse) {
+        Own candidate = Own.of(renewed);
+        Set<String> names = requireUsable(candidate);
+        int room = roomForSignature;
+        if (candidate.signatureBytes > room) {
+            throw new ConfigurationException(
+                    PROPERTY,
+                    "a certificate whose signatures take " + candidate.signatureBytes + " bytes",
+                    "one with at most " + room + " bytes, to fit into a packet beside the tags");
+        }
+        Set<String> before = CertifiedKey.names(inUse.certificate());
+        for (String service : offered) {
+            if (coversService(before, service) && !coversService(names, service)) {
+                throw new ConfigurationException(
+                        PROPERTY,
+                        "a certificate for " + names,
+                        "one that covers the service '" + service + "', which this node offers");
+            }
+        }
+    }
+
+    /** Returns the names that the certificate covers. */
+    private Set<String> requireUsable(Own candidate) {
+        if (candidate.signatureBytes > MAX_SIGNATURE_BYTES) {
+            throw new ConfigurationException(
+                    PROPERTY,
+                    "a certificate whose signatures take " + candidate.signatureBytes + " bytes",
+                    "one with at most " + MAX_SIGNATURE_BYTES + " bytes, as with an RSA key of 4096 bits");
+        }
+        if (candidate.chain.length() > MAX_CHAIN_BYTES) {
+            throw new ConfigurationException(
+                    PROPERTY,
+                    "a chain of certificates of " + candidate.chain.length() + " bytes",
+                    "at most " + MAX_CHAIN_BYTES + " bytes");
+        }
+        Set<String> names;
         try {
-            Set<String> names = names(validated(Bytes.of(own.certificate().getEncoded())));
-            if (!coversNode(names, node)) {
-                throw new ConfigurationException(
-                        "name",
-                        "'" + node + "'",
-                        "a name that the certificate covers: one of " + names
-                                + ", optionally followed by '-' and a suffix");
-            }
-            int bytes = proof(own, new byte[0]).length();
-            if (bytes > Alive.MAX_PROOF_BYTES) {
-                throw new ConfigurationException(
-                        "credentials",
-                        "a certificate and a signature of " + bytes + " bytes",
-                        "at most " + Alive.MAX_PROOF_BYTES + " bytes, as with an EC key");
-            }
+            names = CertifiedKey.validate(candidate.chain, candidate.credentials.authorities(), loop.calendarTime())
+                    .names();
         } catch (GeneralSecurityException e) {
             throw new ConfigurationException(
-                    "credentials",
+                    PROPERTY,
                     "a certificate that cannot be verified: " + e.getMessage(),
-                    "one that was issued by one of its own authorities, without others in between");
+                    "a valid one from one of its own authorities, followed by those of any intermediate authorities");
         }
+        if (!coversNode(names, node)) {
+            throw new ConfigurationException(
+                    "name",
+                    "'" + node + "'",
+                    "a name that the certificate covers: one of " + names
+                            + ", optionally followed by '-' and a suffix");
+        }
+        return names;
+    }
+
+    private Own own() {
+        Credentials current = credentials.get();
+        if (current != own.credentials) {
+            own = Own.of(current);
+        }
+        return own;
     }
 
     @Override
@@ -121,11 +187,32 @@ final class CertificateIdentities implements Identities {
     }
 
     @Override
+    public int signatureBytes() {
+        return own().signatureBytes;
+    }
+
+    @Override
+    public boolean needsIntermediate() {
+        return own().needsIntermediate;
+    }
+
+    @Override
+    public void roomForSignature(int bytes) {
+        roomForSignature = bytes;
+    }
+
+    @Override
     public Bytes prove(Alive announcement) {
+        Own author = own();
+        offered = services(announcement);
+        warnIfNotCovered(author.credentials.certificate(), announcement);
         try {
-            Credentials own = credentials.get();
-            warnIfNotCovered(own.certificate(), announcement);
-            return proof(own, signed(announcement));
+            byte[] signature = sign(author.credentials.key(), signed(announcement));
+            return Bytes.of(ByteBuffer.allocate(Short.BYTES + author.chain.length() + signature.length)
+                    .putShort((short) author.chain.length())
+                    .put(author.chain.asBuffer())
+                    .put(signature)
+                    .flip());
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException("the key of this node's certificate does not sign", e);
         }
@@ -133,18 +220,18 @@ final class CertificateIdentities implements Identities {
 
     @Override
     public boolean isCurrent(Bytes proof) {
-        try {
-            byte[] current = credentials.get().certificate().getEncoded();
-            byte[] shown = proof.toArray();
-            return shown.length > Short.BYTES + current.length
-                    && Arrays.equals(shown, Short.BYTES, Short.BYTES + current.length, current, 0, current.length);
-        } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("the certificate of this node cannot be encoded", e);
-        }
+        return own().chain.equals(chainIn(proof));
     }
 
-    private void warnIfNotCovered(X509Certificate certificate, Alive own) {
-        String problem = objection(names(certificate), own);
+    /** No bytes if the proof is incomplete. */
+    private static Bytes chainIn(Bytes proof) {
+        ByteBuffer in = proof.asBuffer();
+        int length = in.remaining() < Short.BYTES ? 0 : in.getShort() & 0xFFFF;
+        return length > in.remaining() ? Bytes.EMPTY : Bytes.of(in.slice(in.position(), length));
+    }
+
+    private void warnIfNotCovered(X509Certificate certificate, Alive announcement) {
+        String problem = objection(CertifiedKey.names(certificate), announcement);
         if (!problem.isEmpty() && !problem.equals(lastWarning)) {
             log.warn("Other nodes ignore what this node announces: {}", problem);
         }
@@ -168,28 +255,24 @@ final class CertificateIdentities implements Identities {
     }
 
     private String objection(Alive announcement) {
-        ByteBuffer proof = ByteBuffer.wrap(announcement.proof().toArray());
-        if (proof.remaining() < Short.BYTES) {
+        Bytes proof = announcement.proof();
+        if (proof.isEmpty()) {
             return "it is not proven by a certificate. If the node has one, set its certifiedNames (gossip.ssl.names) to PROVEN";
         }
-        int length = proof.getShort() & 0xFFFF;
-        if (length > proof.remaining()) {
+        Bytes chain = chainIn(proof);
+        if (chain.isEmpty()) {
             return "its certificate is incomplete";
         }
-        Bytes encoded = Bytes.of(proof.slice(proof.position(), length));
-        proof.position(proof.position() + length);
         try {
-            X509Certificate certificate = validated(encoded);
-            Signature signature = signature(certificate.getPublicKey().getAlgorithm());
-            signature.initVerify(certificate);
+            CertifiedKey author = validated(chain);
+            Signature signature = signature(author.key().getAlgorithm());
+            signature.initVerify(author.key());
             signature.update(signed(announcement));
-            byte[] sent = new byte[proof.remaining()];
-            proof.get(sent);
-            return signature.verify(sent)
-                    ? objection(names(certificate), announcement)
+            return signature.verify(Arrays.copyOfRange(proof.toArray(), Short.BYTES + chain.length(), proof.length()))
+                    ? objection(author.names(), announcement)
                     : "its signature is wrong: another node has announced it, or changed it";
         } catch (GeneralSecurityException | RuntimeException e) {
-            return "its certificate is not valid here: " + e.getMessage();
+            return "its certificate is not valid here: " + Printable.of(String.valueOf(e.getMessage()));
         }
     }
 
@@ -198,6 +281,15 @@ final class CertificateIdentities implements Identities {
         if (!coversNode(names, announcement.node())) {
             return "its certificate is for " + names;
         }
+        for (String service : services(announcement)) {
+            if (!coversService(names, service)) {
+                return "it offers the service '" + Printable.of(service) + "', but its certificate is for " + names;
+            }
+        }
+        return "";
+    }
+
+    private static Collection<String> services(Alive announcement) {
         Member member = new Member(
                 announcement.node(),
                 announcement.address(),
@@ -205,12 +297,11 @@ final class CertificateIdentities implements Identities {
                 MemberStatus.ALIVE,
                 announcement.versions(),
                 announcement.incarnation());
-        for (String service : Catalog.of(List.of(member)).services()) {
-            if (!names.contains(service.toLowerCase(Locale.ROOT))) {
-                return "it offers the service '" + service + "', but its certificate is for " + names;
-            }
-        }
-        return "";
+        return Catalog.of(List.of(member)).services();
+    }
+
+    private static boolean coversService(Set<String> names, String service) {
+        return names.contains(service.toLowerCase(Locale.ROOT));
     }
 
     private static boolean coversNode(Set<String> names, String node) {
@@ -218,76 +309,33 @@ final class CertificateIdentities implements Identities {
         return names.stream().anyMatch(one -> name.equals(one) || name.startsWith(one + "-"));
     }
 
-    private X509Certificate validated(Bytes encoded) throws GeneralSecurityException {
+    /** A chain is validated again when the authorities have changed, or one of its certificates has expired. */
+    private CertifiedKey validated(Bytes chain) throws GeneralSecurityException {
         KeyStore authorities = credentials.get().authorities();
         if (authorities != authoritiesOfKnown) {
             known.clear();
             authoritiesOfKnown = authorities;
         }
-        X509Certificate certificate = known.get(encoded);
-        if (certificate != null) {
-            certificate.checkValidity();
-            return certificate;
+        Instant now = loop.calendarTime();
+        Bytes hash = Bytes.of(MessageDigest.getInstance("SHA-256").digest(chain.toArray()));
+        CertifiedKey key = known.get(hash);
+        if (key == null || !key.isValidAt(now)) {
+            key = CertifiedKey.validate(chain, authorities, now);
+            known.put(hash, key);
         }
-        CertificateFactory factory = CertificateFactory.getInstance("X.509");
-        certificate = (X509Certificate) factory.generateCertificate(new ByteArrayInputStream(encoded.toArray()));
-        CertPath path = factory.generateCertPath(List.of(certificate));
-        PKIXParameters trusted = new PKIXParameters(authorities);
-        trusted.setRevocationEnabled(false);
-        CertPathValidator.getInstance("PKIX").validate(path, trusted);
-        known.put(encoded, certificate);
-        return certificate;
+        return key;
     }
 
-    /** All names, each also without its domain, in lower case. */
-    private static Set<String> names(X509Certificate certificate) {
-        List<String> all = new ArrayList<>();
-        try {
-            for (Rdn part : new LdapName(certificate.getSubjectX500Principal().getName()).getRdns()) {
-                if (part.getType().equalsIgnoreCase("CN")) {
-                    all.add(String.valueOf(part.getValue()));
-                }
-            }
-            if (certificate.getSubjectAlternativeNames() != null) {
-                for (List<?> alternative : certificate.getSubjectAlternativeNames()) {
-                    if (alternative.get(0).equals(DNS_NAME)) {
-                        all.add(String.valueOf(alternative.get(1)));
-                    }
-                }
-            }
-        } catch (InvalidNameException | GeneralSecurityException e) {
-            log.debug("Unreadable names in a certificate", e);
-        }
-        Set<String> names = new TreeSet<>();
-        for (String name : all) {
-            String lower = name.toLowerCase(Locale.ROOT);
-            names.add(lower);
-            names.add(lower.substring(0, lower.indexOf('.') < 0 ? lower.length() : lower.indexOf('.')));
-        }
-        names.remove("*");
-        names.remove("");
-        return names;
-    }
-
-    private static Bytes proof(Credentials own, byte[] content) throws GeneralSecurityException {
-        Signature signature = signature(own.key().getAlgorithm());
-        signature.initSign(own.key());
+    private static byte[] sign(PrivateKey key, byte[] content) throws GeneralSecurityException {
+        Signature signature = signature(key.getAlgorithm());
+        signature.initSign(key);
         signature.update(content);
-        byte[] certificate = own.certificate().getEncoded();
-        byte[] signed = signature.sign();
-        return Bytes.of(ByteBuffer.allocate(Short.BYTES + certificate.length + signed.length)
-                .putShort((short) certificate.length)
-                .put(certificate)
-                .put(signed)
-                .flip());
+        return signature.sign();
     }
 
     /** Whether a signature with the key can be verified with the certificate. */
     static boolean belongTogether(PrivateKey key, X509Certificate certificate) throws GeneralSecurityException {
-        Signature signing = signature(key.getAlgorithm());
-        signing.initSign(key);
-        signing.update((byte) 0); // JDK 17 rejects an EdDSA signature over nothing
-        byte[] signed = signing.sign();
+        byte[] signed = sign(key, new byte[1]); // JDK 17 rejects an EdDSA signature over nothing
         if (!certificate.getPublicKey().getAlgorithm().equals(key.getAlgorithm())) {
             return false;
         }

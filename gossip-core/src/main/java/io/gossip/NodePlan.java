@@ -300,8 +300,7 @@ record NodePlan(
         String label = config.memberlist().framing().label();
         credentials.requireValidity();
         CertificateIdentities identities = new CertificateIdentities(credentials, required, label, nodeName, loop);
-        credentials.checkRenewals(
-                (renewed, inUse) -> new CertificateIdentities(() -> renewed, required, label, nodeName, loop));
+        credentials.checkRenewals(identities::requireUsable);
         return identities;
     }
 

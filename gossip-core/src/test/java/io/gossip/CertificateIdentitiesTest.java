@@ -4,15 +4,24 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.gossip.runtime.ConfigurationException;
+import io.gossip.runtime.EventLoop;
 import io.gossip.runtime.ExecutorEventLoop;
+import io.gossip.serf.Tags;
 import io.gossip.testing.Authority;
 import io.gossip.wire.Address;
 import io.gossip.wire.Bytes;
 import io.gossip.wire.Message.Alive;
 import io.gossip.wire.Versions;
+import java.lang.reflect.Proxy;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
+import java.security.KeyPair;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
@@ -21,6 +30,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Announcements with certificates (protocol reference, section 12.6). */
 class CertificateIdentitiesTest {
@@ -28,6 +39,8 @@ class CertificateIdentitiesTest {
     private static final Authority AUTHORITY = new Authority("cluster");
     private static final Address ADDRESS = Address.of(new InetSocketAddress("10.0.0.1", 7946));
     private static final Versions VERSIONS = new Versions(1, 5, 2, 2, 5, 5);
+
+    private static final KeyPair KEY = Authority.newKeys("EC", 256);
 
     private final ScheduledExecutorService thread = Executors.newScheduledThreadPool(1);
     private final CertificateIdentities web = identities(AUTHORITY.issue("web").credentials(), "blue", "web");
@@ -99,9 +112,104 @@ class CertificateIdentitiesTest {
     }
 
     @Test
+    void chainLeadsThroughIntermediateAuthoritiesToWhicheverIsTrusted() throws Exception {
+        Authority team = AUTHORITY.intermediate("company").intermediate("team");
+        Alive announced = proven(identities(team.issue("shop").credentials(), "blue", "shop"), alive("shop", 1, ""));
+        assertThat(objection(web, announced)).isEmpty();
+        assertThat(objection(identities(team.issue("web").credentials(team.certificate()), "blue", "web"), announced))
+                .as("for a node that only trusts the team")
+                .isEmpty();
+    }
+
+    @Test
+    void nodeCannotIssueCertificatesWithItsOwn() {
+        assertThatThrownBy(() ->
+                        identities(AUTHORITY.impostor("web").issue("billing").credentials(), "", "billing"))
+                .hasMessageContaining("a certificate that cannot be verified")
+                .hasMessageContaining("not a CA");
+    }
+
+    @Test
+    void chainHasAtMostEightCertificatesAndSixteenKilobytes() {
+        Authority deep = AUTHORITY;
+        for (int i = 1; i < CertifiedKey.MAX_CERTIFICATES; i++) {
+            deep = deep.intermediate("level" + i);
+        }
+        identities(deep.issue("web").credentials(), "", "web");
+        Credentials tooDeep = deep.intermediate("last").issue("web").credentials();
+        assertThatThrownBy(() -> identities(tooDeep, "", "web")).hasMessageContaining("first 8 certificates");
+        String[] names = Collections.nCopies(300, "web." + "x".repeat(60)).toArray(String[]::new);
+        assertThatThrownBy(() -> identities(AUTHORITY.issueFor(KEY, names).credentials(), "", "web"))
+                .hasMessageContaining("at most 16384 bytes");
+    }
+
+    @Test
+    void knownChainIsRejectedOnceAnyOfItsCertificatesHasExpired() throws Exception {
+        Instant end = Instant.now().plusSeconds(3_600).truncatedTo(ChronoUnit.SECONDS);
+        AtomicReference<Instant> now = new AtomicReference<>(Instant.now());
+        Credentials own = AUTHORITY.issue("web").credentials();
+        CertificateIdentities reader = new CertificateIdentities(() -> own, true, "", "web", loopAt(now));
+        for (Authority.Identity author : List.of(
+                AUTHORITY.intermediate("team", end).issue("shop"),
+                AUTHORITY.intermediate("team").issue("shop", end.minusSeconds(7_200), end))) {
+            Alive announced = proven(identities(author.credentials(), "", "shop"), alive("shop", 1, ""));
+            now.set(end);
+            assertThat(objection(reader, announced)).isEmpty();
+            now.set(end.plusSeconds(1));
+            assertThat(objection(reader, announced)).contains("expired at " + end);
+        }
+    }
+
+    @Test
+    void knownChainIsRejectedOnceItsAuthorityIsRemoved() throws Exception {
+        AtomicReference<Credentials> current =
+                new AtomicReference<>(AUTHORITY.issue("web").credentials());
+        CertificateIdentities reader =
+                new CertificateIdentities(current::get, true, "blue", "web", new ExecutorEventLoop(thread));
+        Alive announced = proven(billing, alive("billing-1", 7, ""));
+        assertThat(objection(reader, announced)).isEmpty();
+        current.set(new Authority("next").issue("web").credentials());
+        assertThat(objection(reader, announced)).contains("its certificate is not valid here");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "spiffe://example.com/ns/shop/sa/billing, billing",
+        "spiffe://example.com/Billing, billing",
+        "spiffe://example.com/billing.v2, billing.v2",
+        "spiffe://billing,",
+        "spiffe://example.com/billing/,",
+        "spiffe://example.com/web?x=/billing,",
+        "https://example.com/billing,"
+    })
+    void spiffeIdentityOnlyCoversTheLastSegmentOfItsPath(String uri, String covered) {
+        assertThat(CertifiedKey.names(AUTHORITY.issueFor(KEY, uri).certificate()))
+                .isEqualTo(covered == null ? Set.of() : Set.of(covered));
+    }
+
+    @Test
+    void renewalMustProveWhatTheNodeAnnounces() {
+        Credentials inUse = AUTHORITY.issueFor(KEY, "web", "shop").credentials();
+        CertificateIdentities node = identities(inUse, "", "web");
+        node.prove(new Alive(1, "web", ADDRESS, Tags.encode(Map.of("service", "shop", "port", "80")), VERSIONS));
+        node.requireUsable(
+                AUTHORITY.intermediate("team").issueFor(KEY, "shop", "web").credentials(), inUse);
+        assertThatThrownBy(() -> node.requireUsable(AUTHORITY.issue("shop").credentials(), inUse))
+                .hasMessageContaining("name is 'web'");
+        assertThatThrownBy(() -> node.requireUsable(AUTHORITY.issue("web").credentials(), inUse))
+                .hasMessageContaining("covers the service 'shop'");
+        node.roomForSignature(64);
+        Credentials longer =
+                AUTHORITY.issueFor(Authority.newKeys("EC", 384), "web", "shop").credentials();
+        assertThatThrownBy(() -> node.requireUsable(longer, inUse)).hasMessageContaining("signatures take 96 bytes");
+    }
+
+    @Test
     void anyProofIsOnlyRejected() throws Exception {
         SplittableRandom random = new SplittableRandom(1);
-        byte[] genuine = proven(web, alive("web", 7, "")).proof().toArray();
+        CertificateIdentities author =
+                identities(AUTHORITY.intermediate("team").issue("web").credentials(), "blue", "web");
+        byte[] genuine = proven(author, alive("web", 7, "")).proof().toArray();
         for (int i = 0; i < 2_000; i++) {
             byte[] bytes = genuine.clone();
             if (random.nextBoolean()) {
@@ -110,13 +218,24 @@ class CertificateIdentitiesTest {
             } else {
                 bytes[random.nextInt(bytes.length)] ^= (byte) (1 << random.nextInt(8));
             }
-            assertThat(objection(billing, alive("web", 7, "").with(Bytes.of(bytes))))
+            // Some bits of a certificate are not signed and mean nothing, so the announcement differs as well.
+            assertThat(objection(billing, alive("web", 8, "").with(Bytes.of(bytes))))
                     .isNotEmpty();
         }
     }
 
     private CertificateIdentities identities(Credentials credentials, String label, String node) {
         return new CertificateIdentities(() -> credentials, true, label, node, new ExecutorEventLoop(thread));
+    }
+
+    /** A loop whose calendar is set by the test. */
+    private EventLoop loopAt(AtomicReference<Instant> now) {
+        EventLoop real = new ExecutorEventLoop(thread);
+        return (EventLoop) Proxy.newProxyInstance(
+                getClass().getClassLoader(),
+                new Class<?>[] {EventLoop.class},
+                (proxy, method, arguments) ->
+                        method.getName().equals("calendarTime") ? now.get() : method.invoke(real, arguments));
     }
 
     private static Alive proven(CertificateIdentities author, Alive announcement) {

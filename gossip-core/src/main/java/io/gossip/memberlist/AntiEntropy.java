@@ -47,6 +47,7 @@ final class AntiEntropy implements MemberTable.Listener {
     private final EventLoop loop;
     private final MemberTable table;
     private final Membership membership;
+    private final Proofs proofs;
     private final Application application;
     private final StreamClient streams;
     private final MemberlistMetrics metrics;
@@ -73,6 +74,7 @@ final class AntiEntropy implements MemberTable.Listener {
         this.loop = loop;
         this.table = table;
         this.membership = membership;
+        this.proofs = membership.proofs();
         this.application = application;
         this.streams = streams;
         this.metrics = metrics;
@@ -96,6 +98,7 @@ final class AntiEntropy implements MemberTable.Listener {
 
     void stop() {
         started = false;
+        proofs.stop();
         if (next != null) {
             next.cancel();
         }
@@ -121,18 +124,30 @@ final class AntiEntropy implements MemberTable.Listener {
     /**
      * Collects this node's state for a push/pull: all nodes in the table, including itself and those that are gone, and
      * the application's state. May complete later.
+     *
+     * @param to the receiver
      */
-    void localState(boolean join, Consumer<PushPull> then) {
-        application.localState(join, 0, added -> then.accept(localState(join, added)));
+    void localState(InetSocketAddress to, boolean join, Consumer<PushPull> then) {
+        application.localState(
+                join, 0, added -> then.accept(localState(join, added, !proofs.readsFingerprints(to, false))));
     }
 
     /** Like {@code localState}, for the answer to a push/pull that stays in memory until then. */
     void answerTo(PushPull theirs, Consumer<PushPull> then) {
+        proofs.heard(theirs, null);
+        boolean longProofs = theirs.chains().isEmpty();
         application.localState(
-                theirs.join(), Application.bytesOf(theirs), added -> then.accept(localState(theirs.join(), added)));
+                theirs.join(),
+                Application.bytesOf(theirs),
+                added -> then.accept(localState(theirs.join(), added, longProofs)));
     }
 
-    private PushPull localState(boolean join, Bytes added) {
+    /** The answer to a push/pull that only asks for chains. */
+    PushPull chainsFor(PushPull request) {
+        return proofs.answer(request);
+    }
+
+    private PushPull localState(boolean join, Bytes added, boolean longProofs) {
         List<PushPullNode> nodes = new ArrayList<>(table.size());
         VersionCheck versions = new VersionCheck(table.entries());
         for (MemberEntry entry : table.entries()) {
@@ -144,10 +159,10 @@ final class AntiEntropy implements MemberTable.Listener {
                         entry.incarnation,
                         entry.state(),
                         entry.versions,
-                        entry.proof));
+                        proofs.inForm(entry.proof, longProofs)));
             }
         }
-        return new PushPull(join, nodes, added, 0);
+        return new PushPull(join, nodes, added, 0, List.of(), Bytes.EMPTY, proofs.ownChain());
     }
 
     /**
@@ -251,10 +266,11 @@ final class AntiEntropy implements MemberTable.Listener {
         metrics.streamConnected();
         long startedAt = loop.nanoTime();
         long timeout = config.streams().timeout().toNanos();
-        streams.exchange(with, answer -> localState(join, answer::accept), timeout, new StreamClient.Listener() {
+        streams.exchange(with, answer -> localState(with, join, answer::accept), timeout, new StreamClient.Listener() {
             @Override
             public void responded(Message response) {
                 if (response instanceof PushPull theirs) {
+                    proofs.heard(theirs, with);
                     merge(with, theirs, join, this::ended);
                 } else {
                     ended("the answer is not a push/pull");

@@ -1,5 +1,6 @@
 package io.gossip.memberlist;
 
+import io.gossip.wire.Message.Alive;
 import io.gossip.wire.Message.Ping;
 import io.gossip.wire.Message.Suspect;
 import io.gossip.wire.NodeState;
@@ -29,15 +30,17 @@ final class Corrections {
     private final String selfName;
     private final MemberTable table;
     private final PacketSender sender;
+    private final Proofs proofs;
     private @Nullable MemberEntry wronged;
     private boolean told;
     private boolean returnerTold;
 
-    Corrections(MemberlistConfig config, MemberTable table, PacketSender sender) {
+    Corrections(MemberlistConfig config, MemberTable table, PacketSender sender, Proofs proofs) {
         this.silent = !config.has(Refinement.CORRECTION);
         this.selfName = config.name();
         this.table = table;
         this.sender = sender;
+        this.proofs = proofs;
     }
 
     /** Starts the next packet. */
@@ -84,7 +87,8 @@ final class Corrections {
         InetSocketAddress known = member.address.socketAddress();
         if (known.getAddress().equals(source.getAddress())) {
             told = true;
-            sender.sendAlone(List.of(accused.announcement()), known, member.versions, PacketSender.NO_LISTENER);
+            Alive refutation = proofs.forGossip(accused.announcement());
+            sender.sendAlone(List.of(refutation), known, member.versions, PacketSender.NO_LISTENER);
         }
     }
 }

@@ -20,7 +20,7 @@ final class MemberEntry {
     Bytes meta;
     Versions versions;
 
-    /** Shows that the node has announced address, metadata, versions and incarnation; see {@link Identities}. */
+    /** Shows that the node has announced address, metadata, versions and incarnation; see {@link Proofs}. */
     Bytes proof = Bytes.EMPTY;
 
     long incarnation;

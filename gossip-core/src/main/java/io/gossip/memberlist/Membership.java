@@ -17,7 +17,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -51,6 +50,9 @@ final class Membership {
      */
     private static final int REFUSAL_INTERVALS = 4;
 
+    /** How many states of other nodes may stay in memory until their chains are here. Further merges end before that. */
+    static final int MAX_WAITING_MERGES = 16;
+
     private final MemberlistConfig config;
     private final EventLoop loop;
     private final MemberTable table;
@@ -65,7 +67,7 @@ final class Membership {
     private final Claims claims;
     private final Warnings warnings;
     private final LogLimiter limiter;
-    private final Identities identities;
+    private final Proofs proofs;
 
     /** Earlier addresses of this node. An alive message that contains one of them is not a conflict. */
     private final Set<Address> formerAddresses = new HashSet<>();
@@ -75,6 +77,7 @@ final class Membership {
 
     private Versions ownVersions;
     private long incarnation;
+    private int waitingMerges;
     private boolean leaving;
     private boolean withdrawn;
     private boolean nameless;
@@ -95,8 +98,8 @@ final class Membership {
             Warnings warnings,
             MemberlistMetrics metrics,
             Versions ownVersions,
-            Identities identities) {
-        this.identities = identities;
+            Proofs proofs) {
+        this.proofs = proofs;
         this.warnings = warnings;
         this.config = config;
         this.loop = loop;
@@ -111,7 +114,11 @@ final class Membership {
         this.claims = claims;
         this.admission = new Admission(application, table, config.name());
         this.limiter = new LogLimiter(loop);
-        this.ownVersions = ownVersions;
+        this.ownVersions = proofs.announcedIn(ownVersions);
+    }
+
+    Proofs proofs() {
+        return proofs;
     }
 
     /** Whether this node has announced that it leaves. */
@@ -211,12 +218,12 @@ final class Membership {
     void announce(Address address, Bytes meta, Runnable sent) {
         incarnation = Math.min(incarnation + 1, Message.MAX_UINT32);
         Alive announcement = new Alive(incarnation, config.name(), address, meta, ownVersions);
-        accept(announcement.with(identities.prove(announcement)), true, sent);
+        accept(proofs.prove(announcement), true, sent);
     }
 
     /** Announces this node again if its certificate was renewed: the old one may expire. */
     void renewProof() {
-        if (!leaving && !identities.isCurrent(self().proof)) {
+        if (!leaving && !proofs.isCurrent(self().proof)) {
             announce(self().address, self().meta, Membership::doNothing);
         }
     }
@@ -236,7 +243,7 @@ final class Membership {
     void alive(Alive announced) {
         Alive message = ports.complete(announced);
         if (needsProof(message)) {
-            keepGenuine(List.of(message), genuine -> genuine.forEach(this::genuine));
+            proofs.keepGenuine(List.of(message), genuine -> genuine.forEach(this::genuine));
         } else {
             genuine(message);
         }
@@ -252,30 +259,11 @@ final class Membership {
 
     /** Not for repetitions, which change nothing, and not for news about this node, which it contradicts if necessary. */
     private boolean needsProof(Alive message) {
-        if (!identities.isRequired() || message.node().equals(config.name())) {
+        if (!proofs.areRequired() || message.node().equals(config.name())) {
             return false;
         }
         MemberEntry known = table.get(message.node());
         return known == null || known.isNews(message) || !known.address.equals(message.address());
-    }
-
-    private void keepGenuine(List<Alive> messages, Consumer<List<Alive>> then) {
-        if (messages.isEmpty()) {
-            then.accept(messages);
-            return;
-        }
-        identities.check(messages, objections -> {
-            List<Alive> genuine = new ArrayList<>();
-            for (int i = 0; i < messages.size(); i++) {
-                String objection = objections.get(i);
-                if (objection.isEmpty()) {
-                    genuine.add(messages.get(i));
-                } else {
-                    plausibility.notProven(messages.get(i), objection);
-                }
-            }
-            then.accept(genuine);
-        });
     }
 
     /**
@@ -352,18 +340,18 @@ final class Membership {
         entry.incarnation = message.incarnation();
         entry.meta = message.meta();
         table.changeAddress(entry, message.address());
-        entry.proof = message.proof();
         entry.accused = 0;
         entry.reportedBy = List.of();
         if (before != NodeState.ALIVE) {
             table.changeState(entry, NodeState.ALIVE, loop.nanoTime());
         }
+        proofs.store(entry, message.proof());
         if (aboutSelf && withdrawn) {
             entry.secret = true;
             sent.run();
         } else {
             entry.secret = false;
-            broadcast(message.node(), message, sent);
+            broadcast(message.node(), proofs.forGossip(message), sent);
         }
         if (!before.isMember()) {
             application.joined(entry.snapshot());
@@ -496,23 +484,46 @@ final class Membership {
     /**
      * Merges another node's state (section 7.7). Nodes that are dead for the other node are only suspected by this one,
      * so that they can refute here as well. This does not confirm an existing suspicion. Messages that need the
-     * application's approval wait for it; all others, in particular refutations, are applied immediately.
+     * application's approval or a chain wait for it; all others, in particular refutations, are applied immediately.
      *
-     * @param done called when everything has been applied; later, if the application is asked about a part of it
+     * @param done called when everything has been applied; later, if a part of it has to wait
      */
     void merge(List<PushPullNode> remote, Runnable done) {
         warnOfTwin(remote);
         List<Alive> unproven = new ArrayList<>();
+        List<Alive> withoutChain = new ArrayList<>();
         List<Alive> questions = new ArrayList<>();
         for (PushPullNode node : remote) {
             Message statement = statement(node);
             if (statement instanceof Alive alive && needsProof(alive)) {
-                unproven.add(alive);
+                (proofs.lacksChain(alive) ? withoutChain : unproven).add(alive);
             } else {
                 applyOrAsk(statement, questions);
             }
         }
-        keepGenuine(unproven, genuine -> {
+        if (withoutChain.isEmpty() || waitingMerges == MAX_WAITING_MERGES) {
+            applyGenuine(withoutChain, new ArrayList<>(), Membership::doNothing);
+            applyGenuine(unproven, questions, done);
+            return;
+        }
+        waitingMerges++;
+        Runnable partDone = new Runnable() {
+            private int parts = 2;
+
+            @Override
+            public void run() {
+                if (--parts == 0) {
+                    waitingMerges--;
+                    done.run();
+                }
+            }
+        };
+        applyGenuine(withoutChain, new ArrayList<>(), partDone);
+        applyGenuine(unproven, questions, partDone);
+    }
+
+    private void applyGenuine(List<Alive> unproven, List<Alive> questions, Runnable done) {
+        proofs.keepGenuine(unproven, genuine -> {
             genuine.forEach(alive -> applyOrAsk(alive, questions));
             admission.askAll(questions, this::accept, done);
         });
@@ -559,11 +570,14 @@ final class Membership {
         return self != null && self.address.socketAddress().equals(address.socketAddress());
     }
 
+    /** What a node of a push/pull has announced. */
+    static Alive announcement(PushPullNode node) {
+        return new Alive(node.incarnation(), node.name(), node.address(), node.meta(), node.versions(), node.proof());
+    }
+
     private Message statement(PushPullNode node) {
         return switch (node.state()) {
-            case ALIVE ->
-                ports.complete(new Alive(
-                        node.incarnation(), node.name(), node.address(), node.meta(), node.versions(), node.proof()));
+            case ALIVE -> ports.complete(announcement(node));
             case LEFT -> new Dead(node.incarnation(), node.name(), node.name());
             case SUSPECT, DEAD -> new Suspect(node.incarnation(), node.name(), config.name());
         };
@@ -665,10 +679,11 @@ final class Membership {
                         NodeState.ALIVE));
     }
 
-    private static boolean contradictsSelf(Alive message, MemberEntry self) {
+    private boolean contradictsSelf(Alive message, MemberEntry self) {
         return message.incarnation() != self.incarnation
                 || !message.meta().equals(self.meta)
-                || !message.versions().equals(self.versions);
+                || !message.versions().equals(self.versions)
+                || proofs.differInChain(message.proof(), self.proof);
     }
 
     /** Announces this node with a higher incarnation than the accusation (section 7.6). */
@@ -689,10 +704,10 @@ final class Membership {
         }
         incarnation++;
         self.incarnation = incarnation;
-        self.proof = identities.prove(self.announcement());
+        proofs.store(self, proofs.prove(self.announcement()).proof());
         health.adjust(1);
         log.debug("Refuting an accusation at incarnation {}", accused);
-        broadcast(self.name, ownAnnouncement(), Membership::doNothing);
+        broadcast(self.name, proofs.forGossip(ownAnnouncement()), Membership::doNothing);
         application.reannounced(self.snapshot());
     }
 

@@ -79,11 +79,14 @@ final class NodeParts implements Transport.Handler {
         this.table = new MemberTable(environment.random(), metrics);
         this.health = new LocalHealth(config.probing().awarenessMaxMultiplier(), metrics);
         this.sender = new PacketSender(config.gossip().packetSize(), packets, codec, transport, queues, metrics);
-        this.ownMeta = new OwnMeta(config, address, application, sender, environment.identities());
         this.gossiper = new Gossiper(config, loop, table, queues, sender, metrics);
         BroadcastQueue membershipNews = addBroadcastQueue();
         boolean certified = transport.hasCertificate();
         Plausibility plausibility = new Plausibility(config.admission(), table, badInput);
+        Chains chains = new Chains(config, loop, table, this::streamClient);
+        Proofs proofs =
+                new Proofs(config, environment.identities(), codec, table, chains, sender, plausibility, warnings);
+        this.ownMeta = new OwnMeta(config, address, application, sender, proofs);
         this.pendingAcks = new PendingAcks(environment.nonces());
         this.membership = new Membership(
                 config,
@@ -99,7 +102,7 @@ final class NodeParts implements Transport.Handler {
                 warnings,
                 metrics,
                 announcedVersions(config.versions(), transport),
-                environment.identities());
+                proofs);
         this.packetKeys = certified
                 ? new PacketKeys(
                         config.framing().keyring(),
@@ -169,7 +172,7 @@ final class NodeParts implements Transport.Handler {
                 certified ? new MissingKeys(loop, table, streamClient, config) : null,
                 packetKeys,
                 sender,
-                new Corrections(config, table, sender),
+                new Corrections(config, table, sender, proofs),
                 application,
                 badInput,
                 metrics);

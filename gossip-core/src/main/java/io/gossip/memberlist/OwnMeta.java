@@ -15,19 +15,14 @@ final class OwnMeta {
     private final Address address;
     private final Application application;
     private final PacketSender sender;
-    private final Identities identities;
+    private final Proofs proofs;
 
-    OwnMeta(
-            MemberlistConfig config,
-            Address address,
-            Application application,
-            PacketSender sender,
-            Identities identities) {
+    OwnMeta(MemberlistConfig config, Address address, Application application, PacketSender sender, Proofs proofs) {
         this.config = config;
         this.address = address;
         this.application = application;
         this.sender = sender;
-        this.identities = identities;
+        this.proofs = proofs;
     }
 
     /**
@@ -37,6 +32,13 @@ final class OwnMeta {
      */
     Bytes first() {
         Bytes meta = ask();
+        int proofBytes = announcement(0).proof().length();
+        if (proofBytes > Message.Alive.MAX_PROOF_BYTES) {
+            throw new ConfigurationException(
+                    "credentials",
+                    "a certificate and a signature of " + proofBytes + " bytes",
+                    "at most " + Message.Alive.MAX_PROOF_BYTES + " bytes with a codec that carries no chains");
+        }
         int missing = missingRoom(meta.length());
         if (missing > 0) {
             int packetSize = config.gossip().packetSize();
@@ -44,7 +46,7 @@ final class OwnMeta {
                     "packetSize",
                     packetSize,
                     "at least " + (packetSize + missing) + " to carry the name of this node and its meta of "
-                            + meta.length() + " bytes");
+                            + meta.length() + " bytes" + proofNote());
         }
         return meta;
     }
@@ -61,7 +63,7 @@ final class OwnMeta {
                     "meta",
                     meta.length() + " bytes",
                     "at most " + longest() + " bytes, to fit into packets of "
-                            + config.gossip().packetSize() + " bytes");
+                            + config.gossip().packetSize() + " bytes" + proofNote());
         }
         return meta;
     }
@@ -82,8 +84,16 @@ final class OwnMeta {
 
     /** How many bytes a packet lacks for this node's longest alive message with this much metadata. */
     private int missingRoom(int metaBytes) {
-        Message.Alive longest = new Message.Alive(
-                Message.MAX_UINT32, config.name(), address, Bytes.of(new byte[metaBytes]), config.versions());
-        return sender.missingRoom(longest.with(identities.prove(longest)));
+        return sender.missingRoom(announcement(metaBytes));
+    }
+
+    private String proofNote() {
+        int bytes = announcement(0).proof().length();
+        return bytes == 0 ? "" : ", beside the " + bytes + " bytes that prove them with its certificate";
+    }
+
+    private Message.Alive announcement(int metaBytes) {
+        return proofs.longest(new Message.Alive(
+                Message.MAX_UINT32, config.name(), address, Bytes.of(new byte[metaBytes]), config.versions()));
     }
 }

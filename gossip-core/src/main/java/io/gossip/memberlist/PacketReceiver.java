@@ -172,6 +172,7 @@ final class PacketReceiver implements PacketFraming.Sink {
             if (objection != null) {
                 corrections.returned(objection, alive.versions());
             }
+            membership.proofs().heard(alive, source);
             membership.alive(alive);
         } else {
             badInput.refused(source, "announcement", "it comes from none of the allowedNetworks");

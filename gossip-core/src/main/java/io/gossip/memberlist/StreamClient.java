@@ -225,7 +225,7 @@ final class StreamClient {
             request.accept(message -> {
                 if (!decided) {
                     write(opened, framing.sealRequest(message));
-                    if (message instanceof PushPull) {
+                    if (message instanceof PushPull state && state.wanted().isEmpty()) {
                         metrics.localStateSent(framing.messageLength());
                     }
                 }

@@ -243,7 +243,12 @@ final class StreamServer {
 
         private void answer(Connection connection, Message request) {
             if (request instanceof PushPull theirs) {
-                exchange(connection, theirs);
+                if (theirs.wanted().isEmpty()) {
+                    exchange(connection, theirs);
+                } else {
+                    respond(connection, antiEntropy.chainsFor(theirs), theirs.readable());
+                    connection.close();
+                }
                 return;
             }
             if (request instanceof Ping ping) {
@@ -286,6 +291,7 @@ final class StreamServer {
                     return; // a peer that did not wait for the answer has merged nothing; neither does this node
                 }
                 respond(connection, ours, theirs.readable());
+                metrics.localStateSent(framing.messageLength());
                 connection.close();
                 antiEntropy.merge(connection.remoteAddress(), theirs, theirs.join(), refusal -> {
                     if (refusal != null) {
@@ -302,9 +308,6 @@ final class StreamServer {
         private void respond(Connection connection, Message response, List<String> readable) {
             ByteBuffer bytes = framing.sealResponse(response, readable);
             metrics.streamSent(bytes.remaining());
-            if (response instanceof PushPull) {
-                metrics.localStateSent(framing.messageLength());
-            }
             connection.send(bytes);
         }
     }

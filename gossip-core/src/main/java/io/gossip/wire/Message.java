@@ -1,5 +1,6 @@
 package io.gossip.wire;
 
+import io.gossip.internal.ChainedProofs;
 import io.gossip.wire.WireException.Reason;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -446,19 +447,36 @@ public sealed interface Message {
      * @param skippedNodes number of received entries that were ignored (invalid address, versions or state); 0 when
      *     sending
      * @param readable names of the {@link Compressor}s that the answer may use; empty in answers and from Go nodes
+     * @param wanted fingerprints of chains of certificates; if there are any, only these chains are asked for (12.6)
+     * @param chains the chains that were asked for, or else the sender's own if it reads fingerprints (12.6)
      */
-    record PushPull(boolean join, List<PushPullNode> nodes, Bytes userState, int skippedNodes, List<String> readable)
+    record PushPull(
+            boolean join,
+            List<PushPullNode> nodes,
+            Bytes userState,
+            int skippedNodes,
+            List<String> readable,
+            Bytes wanted,
+            Bytes chains)
             implements Message {
 
         static final int TYPE = 6;
 
-        // Go does not know the last field.
+        /** The maximum length of {@link #wanted()} in bytes: 128 fingerprints. */
+        public static final int MAX_WANTED_BYTES = 2_048;
+
+        /** The maximum length of {@link #chains()} in bytes: 128 of the longest chains, each with its length. */
+        public static final int MAX_CHAINS_BYTES = 128 * (Short.BYTES + ChainedProofs.MAX_CHAIN_BYTES);
+
+        // Go does not know the last three fields.
         private static final FieldNames NAMES =
-                FieldNames.inDeclarationOrder("Nodes", "UserStateLen", "Join", "Readable");
+                FieldNames.inDeclarationOrder("Nodes", "UserStateLen", "Join", "Readable", "Wanted", "Chains");
         private static final int NODES = 0;
         private static final int USER_STATE_LEN = 1;
         private static final int JOIN = 2;
         private static final int READABLE = 3;
+        private static final int WANTED = 4;
+        private static final int CHAINS = 5;
 
         /**
          * Makes the list unmodifiable.
@@ -468,10 +486,26 @@ public sealed interface Message {
          * @param userState state added by the sender's application
          * @param skippedNodes number of received entries that were ignored
          * @param readable names of the compressors that the answer may use
+         * @param wanted fingerprints of the chains that are asked for
+         * @param chains chains of certificates
          */
         public PushPull {
             nodes = List.copyOf(nodes);
             readable = List.copyOf(readable);
+        }
+
+        /**
+         * Creates a state without chains of certificates.
+         *
+         * @param join whether the exchange is a join
+         * @param nodes every node that the sender knows
+         * @param userState state added by the sender's application
+         * @param skippedNodes number of received entries that were ignored
+         * @param readable names of the compressors that the answer may use
+         */
+        public PushPull(
+                boolean join, List<PushPullNode> nodes, Bytes userState, int skippedNodes, List<String> readable) {
+            this(join, nodes, userState, skippedNodes, readable, Bytes.EMPTY, Bytes.EMPTY);
         }
 
         /**
@@ -488,13 +522,19 @@ public sealed interface Message {
 
         void write(MessageWriter out) {
             out.type(TYPE);
-            out.struct(readable.isEmpty() ? 3 : 4);
+            out.struct(3 + (readable.isEmpty() ? 0 : 1) + (wanted.isEmpty() ? 0 : 1) + (chains.isEmpty() ? 0 : 1));
+            if (!chains.isEmpty()) {
+                out.bytes(NAMES, CHAINS, chains);
+            }
             out.bool(NAMES, JOIN, join);
             out.signed(NAMES, NODES, nodes.size());
             if (!readable.isEmpty()) {
                 out.string(NAMES, READABLE, String.join(" ", readable));
             }
             out.signed(NAMES, USER_STATE_LEN, userState.length());
+            if (!wanted.isEmpty()) {
+                out.bytes(NAMES, WANTED, wanted);
+            }
             for (PushPullNode node : nodes) {
                 node.write(out);
             }
@@ -509,6 +549,8 @@ public sealed interface Message {
             private int nodeCount;
             private int userStateLength;
             private String readable = "";
+            private Bytes wanted = Bytes.EMPTY;
+            private Bytes chains = Bytes.EMPTY;
             private int skippedNodes;
 
             /** Number of bytes after the type byte that do not have to be read again; 0 until the header is complete. */
@@ -538,10 +580,13 @@ public sealed interface Message {
                 }
                 Bytes userState = Bytes.of(in.slice(in.position(), userStateLength));
                 List<String> compressors = readable.isEmpty() ? List.of() : List.of(readable.split(" "));
-                return new PushPull(join, nodes, userState, skippedNodes, compressors);
+                return new PushPull(join, nodes, userState, skippedNodes, compressors, wanted, chains);
             }
 
+            /** An incomplete header is read again for each piece that arrives, so long fields are only copied at its end. */
             private void readHeader(MsgpackReader in, MessageReader reader) throws WireException {
+                ByteBuffer wantedView = Bytes.EMPTY.asBuffer();
+                ByteBuffer chainsView = wantedView;
                 StructFields fields = in.readStruct(NAMES);
                 for (int field = fields.next(); field != StructFields.END; field = fields.next()) {
                     switch (field) {
@@ -551,9 +596,13 @@ public sealed interface Message {
                         case USER_STATE_LEN ->
                             userStateLength = reader.count(in, reader.limits().userStateBytes(), "bytes of user state");
                         case READABLE -> readable = in.readString(FramingConfig.MAX_COMPRESSOR_NAMES_BYTES);
+                        case WANTED -> wantedView = in.readBytesView(MAX_WANTED_BYTES);
+                        case CHAINS -> chainsView = in.readBytesView(MAX_CHAINS_BYTES);
                         default -> throw new AssertionError(field);
                     }
                 }
+                wanted = Bytes.of(wantedView);
+                chains = Bytes.of(chainsView);
             }
         }
     }

@@ -55,7 +55,9 @@ public final class StreamFraming {
                         state.nodes(),
                         state.userState(),
                         state.skippedNodes(),
-                        config.compressors().stream().map(Compressor::name).toList())
+                        config.compressors().stream().map(Compressor::name).toList(),
+                        state.wanted(),
+                        state.chains())
                 : request;
         return seal(listing, List.of(), out);
     }

@@ -45,7 +45,7 @@ class AdmissionTest {
             rig.warnings,
             rig.metrics,
             rig.config.versions(),
-            Identities.UNCHECKED);
+            rig.membership.proofs());
 
     private int merged;
 

@@ -71,7 +71,7 @@ class AntiEntropyTest {
         rig.membership.dead(left("e", 1));
         rig.application.state = Say.text("state");
         List<PushPull> states = new ArrayList<>();
-        rig.antiEntropy.localState(true, states::add);
+        rig.antiEntropy.localState(Say.addressOf("b").socketAddress(), true, states::add);
         PushPull state = states.get(0);
         assertThat(state.join()).isTrue();
         assertThat(state.userState()).isEqualTo(Say.text("state"));
@@ -134,9 +134,9 @@ class AntiEntropyTest {
         rig.membership.alive(alive("d", 1));
         rig.membership.dead(left("d", 1));
         List<PushPull> states = new ArrayList<>();
-        rig.antiEntropy.localState(true, states::add);
+        rig.antiEntropy.localState(Say.addressOf("b").socketAddress(), true, states::add);
         rig.membership.dead(left("b", 1));
-        rig.antiEntropy.localState(true, states::add);
+        rig.antiEntropy.localState(Say.addressOf("b").socketAddress(), true, states::add);
         assertThat(states.get(0).nodes()).extracting(PushPullNode::name).containsExactlyInAnyOrder("a", "b", "c", "d");
         assertThat(states.get(1).nodes()).extracting(PushPullNode::name).containsExactlyInAnyOrder("a", "c", "d");
     }

@@ -105,7 +105,9 @@ class ReachabilityTest {
         membership.withdraw();
         assertThat(rig.news()).containsExactly(left("a", 1));
         rig.antiEntropy.localState(
-                false, state -> assertThat(state.nodes()).extracting("name").containsExactlyInAnyOrder("b", "c"));
+                addressOf("b").socketAddress(),
+                false,
+                state -> assertThat(state.nodes()).extracting("name").containsExactlyInAnyOrder("b", "c"));
         membership.announce(addressOf("a"), Say.text("new meta"), () -> {});
         assertThat(rig.news()).containsExactly(left("a", 1));
         membership.appear(addressOf("a"));

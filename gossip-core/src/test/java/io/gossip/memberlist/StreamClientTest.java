@@ -86,7 +86,7 @@ class StreamClientTest {
     @Test
     void reportsTheTrueSizeOfTheStateItSends() {
         WireOutput encoded = new WireOutput(512);
-        rig.antiEntropy.localState(false, state -> {
+        rig.antiEntropy.localState(Say.addressOf("b").socketAddress(), false, state -> {
             rig.codec.encodeStream(state, encoded);
             rig.streamClient.exchange(b.socketAddress, request -> request.accept(state), SECOND, listener);
         });

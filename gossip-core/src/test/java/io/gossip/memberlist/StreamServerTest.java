@@ -115,7 +115,8 @@ class StreamServerTest {
         use("blue", true);
         b.asks(new PushPull(true, List.of(), Bytes.EMPTY, 0));
         WireOutput encoded = new WireOutput(512);
-        rig.antiEntropy.localState(true, state -> rig.codec.encodeStream(state, encoded));
+        rig.antiEntropy.localState(
+                Say.addressOf("b").socketAddress(), true, state -> rig.codec.encodeStream(state, encoded));
         assertThat(rig.metrics.localStates).containsExactly(encoded.length());
     }
 

@@ -18,7 +18,9 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Base64;
 import java.util.Date;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Stream;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509ExtendedKeyManager;
@@ -26,6 +28,8 @@ import javax.net.ssl.X509TrustManager;
 import javax.security.auth.x500.X500Principal;
 import org.bouncycastle.asn1.x509.BasicConstraints;
 import org.bouncycastle.asn1.x509.Extension;
+import org.bouncycastle.asn1.x509.GeneralName;
+import org.bouncycastle.asn1.x509.GeneralNames;
 import org.bouncycastle.cert.jcajce.JcaX509CertificateConverter;
 import org.bouncycastle.cert.jcajce.JcaX509v3CertificateBuilder;
 import org.bouncycastle.operator.OperatorCreationException;
@@ -40,15 +44,29 @@ public final class Authority {
     private final String name;
     private final KeyPair keys;
     private final X509Certificate certificate;
+    private final X509Certificate root;
+
+    /** This authority and those above it, without the root. */
+    private final List<X509Certificate> intermediates;
 
     /**
      * A certificate and its key.
      *
      * @param certificate names the node
      * @param key its private key
-     * @param authority which issued it
+     * @param authority the root that it comes from
+     * @param intermediates the authorities in between, its issuer first
      */
-    public record Identity(X509Certificate certificate, PrivateKey key, X509Certificate authority) {
+    public record Identity(
+            X509Certificate certificate,
+            PrivateKey key,
+            X509Certificate authority,
+            List<X509Certificate> intermediates) {
+
+        /** One that the root has issued itself. */
+        public Identity(X509Certificate certificate, PrivateKey key, X509Certificate authority) {
+            this(certificate, key, authority, List.of());
+        }
 
         /** Credentials with this certificate that trust those of the same authority. */
         public Credentials credentials() {
@@ -93,7 +111,9 @@ public final class Authority {
         }
 
         private KeyStore keyStore() {
-            return store("node", new KeyStore.PrivateKeyEntry(key, new Certificate[] {certificate}), PASSWORD);
+            Certificate[] chain = Stream.concat(Stream.of(certificate), intermediates.stream())
+                    .toArray(Certificate[]::new);
+            return store("node", new KeyStore.PrivateKeyEntry(key, chain), PASSWORD);
         }
 
         private static KeyStore trustStore(X509Certificate trusted) {
@@ -127,6 +147,32 @@ public final class Authority {
         this.name = name;
         keys = newKeys("EC", 256);
         certificate = sign(name, keys, name, keys.getPrivate(), true, inHours(-1), inHours(24));
+        root = certificate;
+        intermediates = List.of();
+    }
+
+    private Authority(String name, Authority issuer, boolean ca, Instant until) {
+        this.name = name;
+        keys = newKeys("EC", 256);
+        certificate = sign(name, keys, issuer.name, issuer.keys.getPrivate(), ca, inHours(-2), until);
+        root = issuer.root;
+        intermediates = Stream.concat(Stream.of(certificate), issuer.intermediates.stream())
+                .toList();
+    }
+
+    /** Creates an authority below this one, which is valid for a day. */
+    public Authority intermediate(String subject) {
+        return intermediate(subject, inHours(24));
+    }
+
+    /** Creates an authority below this one. */
+    public Authority intermediate(String subject, Instant until) {
+        return new Authority(subject, this, true, until);
+    }
+
+    /** A node that issues certificates, although its own does not allow that. */
+    public Authority impostor(String node) {
+        return new Authority(node, this, false, inHours(24));
     }
 
     /** The certificate of the authority. */
@@ -149,6 +195,19 @@ public final class Authority {
         return issue(node, newKeys(algorithm, bits), inHours(-1), inHours(24));
     }
 
+    /** Issues a certificate without a subject, as cert-manager and SPIRE do; the names are DNS names or URIs. */
+    public Identity issueFor(KeyPair own, String... names) {
+        GeneralName[] alternatives = Stream.of(names)
+                .map(one -> new GeneralName(
+                        one.contains("://") ? GeneralName.uniformResourceIdentifier : GeneralName.dNSName, one))
+                .toArray(GeneralName[]::new);
+        return new Identity(
+                sign("", own, name, keys.getPrivate(), false, inHours(-1), inHours(24), alternatives),
+                own.getPrivate(),
+                root,
+                intermediates);
+    }
+
     /** Issues a certificate for a certain time. */
     public Identity issue(String node, Instant from, Instant until) {
         return issue(node, newKeys("EC", 256), from, until);
@@ -161,14 +220,15 @@ public final class Authority {
 
     private Identity issue(String node, KeyPair own, Instant from, Instant until) {
         return new Identity(
-                sign(node, own, name, keys.getPrivate(), false, from, until), own.getPrivate(), certificate);
+                sign(node, own, name, keys.getPrivate(), false, from, until), own.getPrivate(), root, intermediates);
     }
 
     private static Instant inHours(int hours) {
         return Instant.now().plus(Duration.ofHours(hours));
     }
 
-    private static KeyPair newKeys(String algorithm, int bits) {
+    /** Makes a key for {@link #issueFor}. */
+    public static KeyPair newKeys(String algorithm, int bits) {
         try {
             KeyPairGenerator generator = KeyPairGenerator.getInstance(algorithm);
             generator.initialize(bits);
@@ -185,16 +245,20 @@ public final class Authority {
             PrivateKey issuerKey,
             boolean ca,
             Instant from,
-            Instant until) {
+            Instant until,
+            GeneralName... alternatives) {
         try {
             JcaX509v3CertificateBuilder builder = new JcaX509v3CertificateBuilder(
                     new X500Principal("CN=" + issuer),
                     BigInteger.valueOf(SERIAL.incrementAndGet()),
                     Date.from(from),
                     Date.from(until),
-                    new X500Principal("CN=" + subject),
+                    new X500Principal(subject.isEmpty() ? "" : "CN=" + subject),
                     keys.getPublic());
             builder.addExtension(Extension.basicConstraints, true, new BasicConstraints(ca));
+            if (alternatives.length > 0) {
+                builder.addExtension(Extension.subjectAlternativeName, true, new GeneralNames(alternatives));
+            }
             return new JcaX509CertificateConverter()
                     .getCertificate(builder.build(new JcaContentSignerBuilder("SHA256withECDSA").build(issuerKey)));
         } catch (GeneralSecurityException | IOException | OperatorCreationException e) {

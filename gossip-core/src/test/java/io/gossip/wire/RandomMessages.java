@@ -55,7 +55,7 @@ final class RandomMessages {
             NodeState state = NodeState.ofNumber(random.nextInt(4));
             nodes.add(new Message.PushPullNode(name(), address(), bytes(200), uint32(), state, versions()));
         }
-        return new Message.PushPull(random.nextBoolean(), nodes, bytes(300), 0);
+        return new Message.PushPull(random.nextBoolean(), nodes, bytes(300), 0, List.of(), bytes(32), bytes(100));
     }
 
     private long uint32() {

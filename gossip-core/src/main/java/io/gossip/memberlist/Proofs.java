@@ -1,0 +1,394 @@
+package io.gossip.memberlist;
+
+import io.gossip.internal.ChainedProofs;
+import io.gossip.runtime.Printable;
+import io.gossip.wire.Bytes;
+import io.gossip.wire.Message;
+import io.gossip.wire.Message.Alive;
+import io.gossip.wire.Message.PushPull;
+import io.gossip.wire.Message.PushPullNode;
+import io.gossip.wire.MessageCodec;
+import io.gossip.wire.NodeState;
+import io.gossip.wire.Versions;
+import io.gossip.wire.WireException;
+import io.gossip.wire.WireOutput;
+import java.net.InetSocketAddress;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Gives each {@link Proof} the form that its reader needs (protocol reference, section 12.6): the full one for {@link
+ * Identities}, the short one for the table and for nodes that read fingerprints, and the long one for all others.
+ *
+ * <p>The form is chosen by the node that sends a proof, not by its author. So nobody has to announce itself again when
+ * the first node of an earlier release joins, or the last one leaves.
+ */
+final class Proofs {
+
+    private static final Logger log = LoggerFactory.getLogger(Proofs.class);
+
+    /** How many announcements may wait for their chains. Further ones are dropped, and return with a push/pull. */
+    static final int MAX_WAITING = 10_000;
+
+    /** Added to {@link Versions#protocolMax()}, like the flags for TLS and QUIC. */
+    private static final int VERSION_FLAG = 128;
+
+    private final MemberlistConfig config;
+    private final Identities identities;
+    private final MemberTable table;
+    private final Chains chains;
+    private final PacketSender sender;
+    private final Plausibility plausibility;
+    private final Warnings warnings;
+
+    /** Null if proofs travel as they are. */
+    private final @Nullable ChainedProofs chained;
+
+    /** Whether gossip may reach a node that reads no fingerprints. Unknown before the first exchange of state. */
+    private boolean mixed = true;
+
+    private int waiting;
+    private String lastObstacle = "";
+
+    Proofs(
+            MemberlistConfig config,
+            Identities identities,
+            MessageCodec codec,
+            MemberTable table,
+            Chains chains,
+            PacketSender sender,
+            Plausibility plausibility,
+            Warnings warnings) {
+        this.config = config;
+        this.identities = identities;
+        this.table = table;
+        this.chains = chains;
+        this.sender = sender;
+        this.plausibility = plausibility;
+        this.warnings = warnings;
+        this.chained = identities instanceof ChainedProofs known && carriesChains(codec) ? known : null;
+    }
+
+    /** An application's own codec may be older than these fields. */
+    private static boolean carriesChains(MessageCodec codec) {
+        Bytes some = Bytes.of(new byte[Proof.FINGERPRINT_BYTES]);
+        PushPull sent = Chains.message(some, some);
+        WireOutput out = new WireOutput(0);
+        codec.encodeStream(sent, out);
+        try {
+            return sent.equals(codec.newStreamDecoder().decode(out.view()));
+        } catch (WireException e) {
+            return false;
+        }
+    }
+
+    /** Whether a node reads short proofs, and answers requests for chains. */
+    static boolean readsFingerprints(Versions versions) {
+        return (versions.protocolMax() & VERSION_FLAG) != 0;
+    }
+
+    /** The versions with which this node says what it reads. */
+    Versions announcedIn(Versions versions) {
+        return new Versions(
+                versions.protocolMin(),
+                versions.protocolMax() | (chained == null ? 0 : VERSION_FLAG),
+                versions.protocolCurrent(),
+                versions.delegateMin(),
+                versions.delegateMax(),
+                versions.delegateCurrent());
+    }
+
+    /** Whether announcements without a valid proof are ignored. */
+    boolean areRequired() {
+        return identities.isRequired();
+    }
+
+    /** Adds the proof to an announcement of this node. */
+    Alive prove(Alive own) {
+        if (chained != null) {
+            chained.roomForSignature(
+                    Alive.MAX_PROOF_BYTES - sender.missingRoom(withBlankProof(own, Alive.MAX_PROOF_BYTES)));
+        }
+        return own.with(identities.prove(own));
+    }
+
+    /** An announcement of this node at its greatest length, without the cost of a signature if possible. */
+    Alive longest(Alive own) {
+        return chained == null ? own.with(identities.prove(own)) : withBlankProof(own, chained.signatureBytes());
+    }
+
+    private static Alive withBlankProof(Alive own, int signatureBytes) {
+        Proof blank =
+                new Proof(Bytes.of(new byte[Proof.FINGERPRINT_BYTES]), Bytes.EMPTY, Bytes.of(new byte[signatureBytes]));
+        return new Alive(Message.MAX_UINT32, own.node(), own.address(), own.meta(), own.versions(), blank.shortForm());
+    }
+
+    /** Whether a proof of this node has its current certificate. */
+    boolean isCurrent(Bytes own) {
+        Proof proof = read(own);
+        return identities.isCurrent(proof == null ? own : proof.fullForm(chainOf(proof)));
+    }
+
+    /** Whether two proofs refer to different chains, as those of a node before and after a restart may. */
+    boolean differInChain(Bytes one, Bytes other) {
+        Proof first = read(one);
+        Proof second = read(other);
+        return first != null && second != null && !first.fingerprint().equals(second.fingerprint());
+    }
+
+    /** Stores the proof of an accepted announcement. */
+    void store(MemberEntry entry, Bytes accepted) {
+        Proof proof = read(accepted);
+        Bytes chain = proof == null ? Bytes.EMPTY : chainOf(proof);
+        entry.proof = accepted;
+        if (proof != null && !chain.isEmpty()) {
+            entry.proof = proof.shortForm();
+            chains.keep(proof.fingerprint(), chain);
+        }
+        mixed |= !readsFingerprints(entry.versions);
+        if (entry.name.equals(config.name())) {
+            table.entries().stream().filter(this::checksLongForm).findFirst().ifPresent(this::warnIfUnreadable);
+        } else if (checksLongForm(entry)) {
+            warnIfUnreadable(entry);
+        }
+    }
+
+    private boolean checksLongForm(MemberEntry entry) {
+        return !entry.isGone() && !entry.proof.isEmpty() && !readsFingerprints(entry.versions);
+    }
+
+    private void warnIfUnreadable(MemberEntry reader) {
+        MemberEntry self = table.get(config.name());
+        Proof own = self == null ? null : read(self.proof);
+        if (chained == null || self == null || own == null) {
+            return;
+        }
+        String obstacle = "";
+        if (chained.needsIntermediate()) {
+            obstacle = "its certificate is from an intermediate authority";
+        } else if (!fitsPacket(self.announcement().with(own.longForm(chainOf(own))))) {
+            obstacle = "its certificate and its tags do not fit into one packet";
+        }
+        if (!obstacle.isEmpty() && !obstacle.equals(lastObstacle)) {
+            log.warn(
+                    "{}",
+                    warnings.add(
+                            "",
+                            "'{}' runs an earlier release. If it verifies names, it ignores gossip about this node, because {}."
+                                    + " Upgrade all nodes",
+                            Printable.of(reader.name),
+                            obstacle));
+        }
+        lastObstacle = obstacle;
+    }
+
+    /** An announcement as it is gossiped. Gossip is encoded once for all members, so one of them decides for all. */
+    Alive forGossip(Alive message) {
+        if (chained == null) {
+            return message;
+        }
+        Alive sent = message.with(inForm(message.proof(), mixed));
+        return !mixed || fitsPacket(sent) ? sent : message.with(inForm(message.proof(), false));
+    }
+
+    private boolean fitsPacket(Alive message) {
+        return message.proof().length() <= Alive.MAX_PROOF_BYTES && sender.missingRoom(message) == 0;
+    }
+
+    /**
+     * A proof as it is sent.
+     *
+     * @param longForm whether the receiver reads no fingerprints. It still gets a short proof if there is no long one:
+     *     it may only have to forward it
+     */
+    Bytes inForm(Bytes stored, boolean longForm) {
+        Proof proof = read(stored);
+        if (proof == null) {
+            return stored;
+        }
+        Bytes chain = chainOf(proof);
+        if (!longForm) {
+            return proof.shortForm();
+        }
+        Bytes sent = chain.isEmpty() ? stored : proof.longForm(chain);
+        return sent.length() <= Alive.MAX_PROOF_BYTES ? sent : proof.shortForm();
+    }
+
+    /** What this node adds to its state: its own chain, so that nobody has to connect to it for that. */
+    Bytes ownChain() {
+        MemberEntry self = table.get(config.name());
+        Proof own = self == null ? null : read(self.proof);
+        return own == null ? Bytes.EMPTY : chains.list(own.fingerprint());
+    }
+
+    /** The answer to a request for chains. */
+    PushPull answer(PushPull request) {
+        return chains.answer(request);
+    }
+
+    /** Fetches the chain of a gossiped announcement. Nodes that require no proofs do so as well, to pass it on. */
+    void heard(Alive message, InetSocketAddress source) {
+        if (chained != null && want(message, source)) {
+            chains.fetch();
+        }
+    }
+
+    /**
+     * Fetches the chains of another node's state.
+     *
+     * @param source where that node is; null if it has opened the stream
+     */
+    void heard(PushPull theirs, @Nullable InetSocketAddress source) {
+        if (chained == null) {
+            return;
+        }
+        mixed = theirs.nodes().stream().anyMatch(node -> needsLongForm(node.state(), node.versions()))
+                || table.entries().stream().anyMatch(entry -> needsLongForm(entry.state(), entry.versions));
+        List<Bytes> own = chains.received(theirs.chains(), 1);
+        InetSocketAddress first = own.isEmpty() ? null : source == null ? userOf(own.get(0), theirs) : source;
+        for (PushPullNode node : theirs.nodes()) {
+            if (node.state() == NodeState.ALIVE) {
+                want(Membership.announcement(node), first);
+            }
+        }
+        chains.fetch();
+    }
+
+    private static boolean needsLongForm(NodeState state, Versions versions) {
+        return state != NodeState.LEFT && !readsFingerprints(versions);
+    }
+
+    private @Nullable InetSocketAddress userOf(Bytes fingerprint, PushPull state) {
+        for (PushPullNode node : state.nodes()) {
+            Proof proof = node.state() == NodeState.ALIVE ? read(node.proof()) : null;
+            if (proof != null && proof.fingerprint().equals(fingerprint)) {
+                return node.address().socketAddress();
+            }
+        }
+        return null;
+    }
+
+    /** The node that has passed the announcement on is asked first, or else all members would ask the author at once. */
+    private boolean want(Alive message, @Nullable InetSocketAddress source) {
+        Proof proof = read(message.proof());
+        MemberEntry known = table.get(message.node());
+        if (proof == null
+                || !chainOf(proof).isEmpty()
+                || message.node().equals(config.name())
+                || (known != null && !known.isNews(message) && differInChain(known.proof, message.proof()))) {
+            return false;
+        }
+        List<InetSocketAddress> sources = new ArrayList<>(2);
+        if (source != null && readsFingerprints(source, true)) {
+            sources.add(source);
+        }
+        if (readsFingerprints(message.versions())) {
+            sources.add(message.address().socketAddress());
+        }
+        sources.removeIf(address -> !config.admission().allows(address.getAddress()));
+        chains.want(proof.fingerprint(), sources);
+        return true;
+    }
+
+    /** Whether the member at an address reads fingerprints. */
+    boolean readsFingerprints(InetSocketAddress address, boolean ifUnknown) {
+        MemberEntry member = chained == null ? null : table.memberAt(address);
+        return member == null ? ifUnknown : readsFingerprints(member.versions);
+    }
+
+    /** Whether an announcement cannot be checked before its chain has arrived. */
+    boolean lacksChain(Alive message) {
+        Proof proof = read(message.proof());
+        return proof != null && chainOf(proof).isEmpty();
+    }
+
+    /**
+     * Checks announcements together, once the chains that are being fetched are here. The others are reported.
+     *
+     * @param then receives the genuine ones, with full proofs; may be called later
+     */
+    void keepGenuine(List<Alive> messages, Consumer<List<Alive>> then) {
+        Batch batch = new Batch(then);
+        for (Alive message : messages) {
+            Proof proof = read(message.proof());
+            if (proof == null || !proof.chain().isEmpty()) {
+                batch.complete.add(message);
+            } else if (!chainOf(proof).isEmpty()) {
+                batch.complete.add(message.with(proof.fullForm(chainOf(proof))));
+            } else if (waiting < MAX_WAITING) {
+                batch.await(message, proof);
+            } else {
+                plausibility.notProven(message, "too many announcements wait for their certificates");
+            }
+        }
+        batch.arrived();
+    }
+
+    void stop() {
+        chains.stop();
+    }
+
+    private @Nullable Proof read(Bytes proof) {
+        return chained == null ? null : Proof.read(proof);
+    }
+
+    private Bytes chainOf(Proof proof) {
+        return proof.chain().isEmpty() ? chains.get(proof.fingerprint()) : proof.chain();
+    }
+
+    /** Announcements that are checked together. */
+    private final class Batch {
+
+        private final Consumer<List<Alive>> then;
+        private final List<Alive> complete = new ArrayList<>();
+
+        /** One for each missing chain, and one until all announcements have been added. */
+        private int open = 1;
+
+        Batch(Consumer<List<Alive>> then) {
+            this.then = then;
+        }
+
+        void await(Alive message, Proof proof) {
+            open++;
+            waiting++;
+            chains.await(proof.fingerprint(), chain -> {
+                waiting--;
+                if (chain.isEmpty()) {
+                    plausibility.notProven(
+                            message, "no node has sent its certificate. Check that streams to members can be opened");
+                } else {
+                    complete.add(message.with(proof.fullForm(chain)));
+                }
+                arrived();
+            });
+        }
+
+        void arrived() {
+            if (--open > 0) {
+                return;
+            }
+            if (complete.isEmpty()) {
+                then.accept(complete);
+            } else {
+                identities.check(complete, this::checked);
+            }
+        }
+
+        private void checked(List<String> objections) {
+            List<Alive> genuine = new ArrayList<>();
+            for (int i = 0; i < complete.size(); i++) {
+                if (objections.get(i).isEmpty()) {
+                    genuine.add(complete.get(i));
+                } else {
+                    plausibility.notProven(complete.get(i), objections.get(i));
+                }
+            }
+            then.accept(genuine);
+        }
+    }
+}
