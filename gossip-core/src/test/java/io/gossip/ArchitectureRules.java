@@ -26,6 +26,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import javax.net.ssl.X509ExtendedKeyManager;
 import javax.net.ssl.X509ExtendedTrustManager;
 
 /**
@@ -174,8 +175,10 @@ final class ArchitectureRules {
                 .that()
                 .doNotHaveFullyQualifiedName(AdvertiseAddress.class.getName())
                 .and()
-                // A trust manager has to override methods with a socket as parameter.
+                // Trust managers and key managers have to override methods with a socket as parameter.
                 .areNotAssignableTo(X509ExtendedTrustManager.class)
+                .and()
+                .areNotAssignableTo(X509ExtendedKeyManager.class)
                 .should()
                 .dependOnClassesThat(describe("are the JDK's sockets", type -> SOCKETS.contains(type.getName())))
                 .because("sockets are Netty's, behind Transport")
