@@ -50,6 +50,7 @@ public final class Protection {
     private static final int PACKETS = 30_000;
     private static final int STREAMS = 100;
     private static final int JOINS = 5;
+    private static final int FINGERPRINT_BYTES = 16;
 
     /** The ways to protect a cluster. */
     private enum Way {
@@ -74,6 +75,20 @@ public final class Protection {
                 case NAMES ->
                     builder.credentials(AUTHORITY.issue(node).credentials()).certifiedNames(CertifiedNames.VERIFIED);
             };
+        }
+    }
+
+    /** The keys of certificates. */
+    private enum KeyType {
+        EC(256, 64),
+        RSA(2_048, 256);
+
+        private final int bits;
+        private final int signatureBytes;
+
+        KeyType(int bits, int signatureBytes) {
+            this.bits = bits;
+            this.signatureBytes = signatureBytes;
         }
     }
 
@@ -103,6 +118,10 @@ public final class Protection {
         System.out.println(
                 "| | packet | stream | state of 10, 100, 1,000 members | idle, per node and minute | join |");
         clusters.forEach(Cluster::print);
+        System.out.printf(
+                Locale.ROOT,
+                "State of 1,000 members with verified names and RSA keys: %,d B%n",
+                stateBytes(Way.NAMES, KeyType.RSA, 1_000));
         System.exit(0);
     }
 
@@ -212,9 +231,9 @@ public final class Protection {
                     median(packets, Cost::bytes),
                     median(streams, Cost::micros) / 1e3,
                     median(streams, Cost::bytes),
-                    stateBytes(way, 10),
-                    stateBytes(way, 100),
-                    stateBytes(way, 1_000),
+                    stateBytes(way, KeyType.EC, 10),
+                    stateBytes(way, KeyType.EC, 100),
+                    stateBytes(way, KeyType.EC, 1_000),
                     median(idleMillis, Double::doubleValue),
                     median(joinMillis, Double::doubleValue));
         }
@@ -228,7 +247,7 @@ public final class Protection {
                 .sum();
     }
 
-    private static int stateBytes(Way way, int members) {
+    private static int stateBytes(Way way, KeyType type, int members) {
         PushPull state = States.of(members);
         UnaryOperator<PushPullNode> proven = node -> new PushPullNode(
                 node.name(),
@@ -237,9 +256,16 @@ public final class Protection {
                 node.incarnation(),
                 node.state(),
                 node.versions(),
-                proofOf(node.name()));
+                proof(type));
         PushPull sent = way == Way.NAMES
-                ? new PushPull(state.join(), state.nodes().stream().map(proven).toList(), state.userState(), 0)
+                ? new PushPull(
+                        state.join(),
+                        state.nodes().stream().map(proven).toList(),
+                        state.userState(),
+                        0,
+                        List.of(),
+                        Bytes.EMPTY,
+                        ownChain(type))
                 : state;
         FramingConfig config = framing(way == Way.KEY);
         StreamFraming framing = new StreamFraming(config, new MsgpackCodec(config.limits()), new SecureRandom());
@@ -249,19 +275,24 @@ public final class Protection {
                 .remaining();
     }
 
-    /** As long as a real one, and as hard to compress. */
-    private static Bytes proofOf(String node) {
+    /** The short form, as long as a real one and as hard to compress. Each member has a certificate of its own. */
+    private static Bytes proof(KeyType type) {
+        byte[] proof = new byte[1 + FINGERPRINT_BYTES + type.signatureBytes];
+        new SecureRandom().nextBytes(proof);
+        proof[0] = (byte) 0xFF;
+        return Bytes.of(proof);
+    }
+
+    /** What the sender adds to its state. */
+    private static Bytes ownChain(KeyType type) {
         try {
             byte[] certificate = AUTHORITY
-                    .issue(node.substring(0, node.indexOf('-')))
+                    .issue("billing", type.name(), type.bits)
                     .certificate()
                     .getEncoded();
-            byte[] signature = new byte[64];
-            new SecureRandom().nextBytes(signature);
-            return Bytes.of(ByteBuffer.allocate(2 + certificate.length + signature.length)
+            return Bytes.of(ByteBuffer.allocate(Short.BYTES + certificate.length)
                     .putShort((short) certificate.length)
                     .put(certificate)
-                    .put(signature)
                     .flip());
         } catch (CertificateEncodingException e) {
             throw new IllegalStateException(e);
