@@ -11,12 +11,13 @@
 
     <artifactId>gossip-benchmarks-failover</artifactId>
 
-    <name>Failed calls after a kill</name>
-    <description>Applications that find each other through different registries; no part of the main build, made by gossip-benchmarks/failover/measure.</description>
+    <name>Calls to dead and sick instances</name>
+    <description>Applications that find each other through different registries and balancers; no part of the main build, made by gossip-benchmarks/failover/measure.</description>
 
     <properties>
         <!-- What Spring Cloud's starters bring is not checked. -->
         <enforcer.skip>true</enforcer.skip>
+        <finagle.scope>provided</finagle.scope>
     </properties>
 
     <dependencies>
@@ -27,6 +28,18 @@
         <dependency>
             <groupId>org.springframework.cloud</groupId>
             <artifactId>spring-cloud-starter-loadbalancer</artifactId>
+        </dependency>
+        <!-- The health endpoint that Consul and HAProxy poll. -->
+        <dependency>
+            <groupId>org.springframework.boot</groupId>
+            <artifactId>spring-boot-starter-actuator</artifactId>
+        </dependency>
+        <!-- A balancer with outlier detection. Only its own profile has it at run time. -->
+        <dependency>
+            <groupId>com.twitter</groupId>
+            <artifactId>finagle-http_2.13</artifactId>
+            <version>24.2.0</version>
+            <scope>${finagle.scope}</scope>
         </dependency>
     </dependencies>
 
@@ -43,7 +56,7 @@
                         </goals>
                         <configuration>
                             <includeScope>runtime</includeScope>
-                            <outputFile>${project.build.directory}/${registry}.cp</outputFile>
+                            <outputFile>${project.build.directory}/${class-path}.cp</outputFile>
                         </configuration>
                     </execution>
                 </executions>
@@ -56,7 +69,7 @@
         <profile>
             <id>gossip</id>
             <properties>
-                <registry>gossip</registry>
+                <class-path>gossip</class-path>
             </properties>
             <dependencies>
                 <dependency>
@@ -69,7 +82,7 @@
         <profile>
             <id>eureka</id>
             <properties>
-                <registry>eureka</registry>
+                <class-path>eureka</class-path>
             </properties>
             <dependencies>
                 <dependency>
@@ -85,7 +98,7 @@
         <profile>
             <id>zookeeper</id>
             <properties>
-                <registry>zookeeper</registry>
+                <class-path>zookeeper</class-path>
             </properties>
             <dependencies>
                 <dependency>
@@ -99,6 +112,43 @@
                     <scope>runtime</scope>
                 </dependency>
             </dependencies>
+        </profile>
+        <profile>
+            <id>consul</id>
+            <properties>
+                <class-path>consul</class-path>
+            </properties>
+            <dependencies>
+                <dependency>
+                    <groupId>org.springframework.cloud</groupId>
+                    <artifactId>spring-cloud-starter-consul-discovery</artifactId>
+                </dependency>
+            </dependencies>
+        </profile>
+        <profile>
+            <id>plain</id>
+            <properties>
+                <class-path>plain</class-path>
+            </properties>
+        </profile>
+        <profile>
+            <id>finagle</id>
+            <properties>
+                <class-path>finagle</class-path>
+                <finagle.scope>compile</finagle.scope>
+            </properties>
+            <dependencyManagement>
+                <dependencies>
+                    <!-- The version that Finagle is built with, instead of Spring Boot's. -->
+                    <dependency>
+                        <groupId>io.netty</groupId>
+                        <artifactId>netty-bom</artifactId>
+                        <version>4.1.100.Final</version>
+                        <type>pom</type>
+                        <scope>import</scope>
+                    </dependency>
+                </dependencies>
+            </dependencyManagement>
         </profile>
     </profiles>
 </project>

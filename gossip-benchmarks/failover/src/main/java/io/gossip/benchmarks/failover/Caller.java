@@ -1,61 +1,70 @@
 package io.gossip.benchmarks.failover;
 
-import java.net.http.HttpClient;
 import java.time.Duration;
+import java.util.Queue;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.concurrent.locks.LockSupport;
-import org.springframework.boot.SpringApplication;
-import org.springframework.boot.SpringBootConfiguration;
-import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
-import org.springframework.cloud.client.loadbalancer.LoadBalanced;
-import org.springframework.context.annotation.Bean;
-import org.springframework.http.client.JdkClientHttpRequestFactory;
-import org.springframework.web.client.RestClient;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
-/** Calls the service 50 times a second, and prints when each call began and ended, and which instance answered or what failed. */
-@SpringBootConfiguration
-@EnableAutoConfiguration
-public class Caller {
+/** Calls a service with some client, and remembers the calls. */
+final class Caller {
 
-    private static final Duration TIMEOUT = Duration.ofSeconds(1);
-    private static final long INTERVAL_NANOS = 20_000_000;
+    static final Duration TIMEOUT = Duration.ofSeconds(1);
 
-    /** Not the one that Eureka's client would take for its own calls. */
-    @Bean(defaultCandidate = false)
-    @LoadBalanced
-    RestClient.Builder balancedClient() {
-        JdkClientHttpRequestFactory requests = new JdkClientHttpRequestFactory(
-                HttpClient.newBuilder().connectTimeout(TIMEOUT).build());
-        requests.setReadTimeout(TIMEOUT);
-        return RestClient.builder().requestFactory(requests);
-    }
+    private final String name;
+    private final Callable<String> client;
+    private final Queue<Call> calls = new ConcurrentLinkedQueue<>();
+    private final ScheduledExecutorService ticks = Executors.newSingleThreadScheduledExecutor();
+    private final ExecutorService threads = Executors.newCachedThreadPool();
 
     /**
-     * Starts it, and calls until it is killed.
+     * Creates one that does not call yet.
      *
-     * @param args Spring Boot's
+     * @param name for the log
+     * @param client makes a call, and returns the answer
      */
-    public static void main(String[] args) {
-        RestClient client = SpringApplication.run(Caller.class, args)
-                .getBean("balancedClient", RestClient.Builder.class)
-                .baseUrl("http://inventory")
-                .build();
-        ExecutorService calls = Executors.newCachedThreadPool();
-        for (long next = System.nanoTime(); ; next += INTERVAL_NANOS) {
-            LockSupport.parkNanos(next - System.nanoTime());
-            calls.execute(() -> call(client));
-        }
+    Caller(String name, Callable<String> client) {
+        this.name = name;
+        this.client = client;
     }
 
-    private static void call(RestClient client) {
-        long began = System.currentTimeMillis();
-        String outcome;
-        try {
-            outcome = client.get().uri("/who").retrieve().body(String.class);
-        } catch (RuntimeException e) {
-            outcome = e.toString().replaceAll("\\s+", " ");
+    /** Calls at a fixed rate, whether or not earlier calls have ended. */
+    @SuppressWarnings("FutureReturnValueIgnored") // stop() ends it
+    void start(int perSecond) {
+        call(); // the first one loads classes, and others would pile up behind it
+        ticks.scheduleAtFixedRate(() -> threads.execute(this::call), 0, 1_000_000 / perSecond, TimeUnit.MICROSECONDS);
+    }
+
+    void stop() {
+        ticks.shutdownNow();
+    }
+
+    Stream<Call> calls() {
+        return calls.stream();
+    }
+
+    /** Returns the nanoseconds that calls take, one after the other. */
+    long time(int count) throws Exception {
+        long start = System.nanoTime();
+        for (int i = 0; i < count; i++) {
+            client.call();
         }
-        System.out.println(began + "\t" + System.currentTimeMillis() + "\t" + outcome);
+        return System.nanoTime() - start;
+    }
+
+    private void call() {
+        long began = System.currentTimeMillis();
+        long start = System.nanoTime();
+        int port = 0;
+        try {
+            port = Integer.parseInt(client.call());
+        } catch (Exception e) {
+            System.err.println(began + " " + name + ": " + e);
+        }
+        calls.add(new Call(began, (System.nanoTime() - start) / 1_000, port));
     }
 }

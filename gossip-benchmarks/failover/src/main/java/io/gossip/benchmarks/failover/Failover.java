@@ -1,43 +1,30 @@
 package io.gossip.benchmarks.failover;
 
-import java.io.BufferedReader;
-import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
-import java.net.Socket;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
-import java.time.LocalTime;
-import java.time.ZoneId;
+import io.gossip.benchmarks.failover.HostProcess.RemoteCaller;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.TimeUnit;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Three instances of a service and two callers, each in a process of its own. One instance is killed or frozen, and the calls that fail
- * are written to {@code target/results}, a line for each caller: variant, event, seconds watched, and the milliseconds from the event to the
- * beginning of each failed call.
+ * Two services of three instances and a caller each. An instance of one is killed, and one of the other frozen. The result has a line for
+ * each caller: event, seconds watched, and the milliseconds from the event to the beginning of each failed call.
  */
 public final class Failover {
-
-    static final Path RESULTS = Path.of("target", "results");
 
     /** How many seconds calls are watched. */
     private static final int QUICK = 15;
 
-    private static final int SLOW = 120;
+    private static final int SLOW = 90;
     private static final int INSTANCES = 3;
-    private static final int CALLERS = 2;
-    private static final int SLOW_AT_ONCE = 4;
-    private static final long TIMEOUT_MILLIS = 1_500; // more than that of the callers
+    private static final int CALLS_PER_SECOND = 50;
+    private static final int VARIANTS_AT_ONCE = 4;
     private static final long WARM_UP_MILLIS = 5_000;
-    private static final long READY_MILLIS = 240_000;
+    private static final int READY_SECONDS = 120;
 
     /** What happens to one instance. */
     enum Event {
@@ -45,16 +32,17 @@ public final class Failover {
         STOP
     }
 
-    /** What keeps the list of instances. */
-    enum Registry {
-        GOSSIP,
-        ZOOKEEPER,
-        EUREKA
-    }
-
     /** What is compared, in the order of the table. */
     enum Variant {
         GOSSIP("Gossip", Registry.GOSSIP, QUICK),
+        /** Health checks every second, which is the least that Consul allows, and no cache in the load balancer. */
+        CONSUL_TUNED(
+                "Consul, tuned",
+                Registry.CONSUL,
+                QUICK,
+                "spring.cloud.consul.discovery.health-check-interval=1s",
+                "spring.cloud.consul.discovery.health-check-timeout=1s",
+                "spring.cloud.loadbalancer.cache.enabled=false"),
         /** The shortest session that a ZooKeeper server grants by default, and no cache in the load balancer. */
         ZOOKEEPER_TUNED(
                 "ZooKeeper, tuned",
@@ -74,12 +62,12 @@ public final class Failover {
                 "eureka.instance.lease-expiration-duration-in-seconds=3",
                 "eureka.client.registry-fetch-interval-seconds=1",
                 "spring.cloud.loadbalancer.cache.enabled=false"),
+        CONSUL("Consul", Registry.CONSUL, SLOW),
         ZOOKEEPER("ZooKeeper", Registry.ZOOKEEPER, SLOW),
         EUREKA("Eureka", Registry.EUREKA, SLOW),
         GOSSIP_NO_SUSPICION(
                 "Gossip, no suspicion", Registry.GOSSIP, QUICK, "gossip.loadbalancer.avoid-suspected=false"),
-        GOSSIP_NO_LEARNING(
-                "Gossip, no learning", Registry.GOSSIP, QUICK, "gossip.loadbalancer.learn-from-calls=false"),
+        GOSSIP_NO_LEARNING("Gossip, no learning", Registry.GOSSIP, QUICK, "gossip.loadbalancer.learn-from-calls=false"),
         GOSSIP_NO_RETRY("Gossip, no retry", Registry.GOSSIP, QUICK, "gossip.loadbalancer.retry-refused=false"),
         GOSSIP_NONE(
                 "Gossip, none of these",
@@ -103,8 +91,9 @@ public final class Failover {
             this.properties = List.of(properties);
         }
 
-        Path results() {
-            return RESULTS.resolve(name().toLowerCase(Locale.ROOT) + ".tsv");
+        /** Whether it is Gossip with something switched off, which is only measured on request. */
+        boolean isPartial() {
+            return registry == Registry.GOSSIP && this != GOSSIP;
         }
     }
 
@@ -113,270 +102,128 @@ public final class Failover {
     /**
      * Measures.
      *
-     * @param args the number of tries, and the variants, by default all
-     * @throws Exception if anything but a single try fails
+     * @param args the number of tries, and the variants
      */
-    public static void main(String[] args) throws Exception {
+    public static void main(String[] args) {
         int tries = Integer.parseInt(args[0]);
         List<Variant> variants = args.length == 1
-                ? List.of(Variant.values())
+                ? Stream.of(Variant.values())
+                        .filter(variant -> !variant.isPartial())
+                        .toList()
                 : Stream.of(args)
                         .skip(1)
                         .map(name -> Variant.valueOf(name.toUpperCase(Locale.ROOT)))
                         .toList();
-        Files.createDirectories(RESULTS);
-        for (Variant variant : variants) {
-            Files.deleteIfExists(variant.results());
-        }
-        // Those that need minutes run four at a time, when the others are done.
-        measure(variants, tries, QUICK, Executors.newSingleThreadExecutor());
-        measure(variants, tries, SLOW, Executors.newFixedThreadPool(SLOW_AT_ONCE));
-    }
-
-    private static void measure(List<Variant> variants, int tries, int seconds, ExecutorService turns)
-            throws InterruptedException {
+        variants.forEach(variant -> Results.write(Results.name(variant), List.of()));
         for (int number = 1; number <= tries; number++) {
-            for (Variant variant : variants) {
-                for (Event event : Event.values()) {
-                    if (variant.seconds == seconds) {
-                        String name = (variant + "-" + event + "-" + number).toLowerCase(Locale.ROOT);
-                        turns.execute(() -> measure(variant, event, name));
-                    }
+            for (int seconds : List.of(QUICK, SLOW)) {
+                List<Variant> alike = variants.stream()
+                        .filter(variant -> variant.seconds == seconds)
+                        .toList();
+                for (int from = 0; from < alike.size(); from += VARIANTS_AT_ONCE) {
+                    measure(alike.subList(from, Math.min(alike.size(), from + VARIANTS_AT_ONCE)), number);
                 }
             }
         }
-        turns.shutdown();
-        turns.awaitTermination(1, TimeUnit.DAYS);
     }
 
-    /** One try; if it fails the others go on. */
-    private static void measure(Variant variant, Event event, String name) {
-        System.err.println(LocalTime.now(ZoneId.systemDefault()).withNano(0) + " " + name);
-        try (Cluster cluster = new Cluster(variant, Path.of("target", "runs", name))) {
-            List<String> lines = cluster.measure(event);
-            synchronized (Failover.class) {
-                Files.write(variant.results(), lines, StandardOpenOption.CREATE, StandardOpenOption.APPEND);
-            }
-        } catch (IOException | InterruptedException | RuntimeException e) {
-            System.err.println(name + " failed: " + e);
+    /** All have started before any is measured, because a start takes all processor time there is. */
+    private static void measure(List<Variant> variants, int number) {
+        Lab.progress("starting " + variants + ", try " + number);
+        List<Cluster> clusters =
+                variants.stream().map(variant -> new Cluster(variant, number)).toList();
+        try {
+            List<Cluster> started = Lab.sideBySide(clusters, cluster -> cluster.attempt(cluster::start)).stream()
+                    .flatMap(Optional::stream)
+                    .toList();
+            Lab.progress("calling");
+            Lab.sideBySide(started, cluster -> cluster.attempt(cluster::measure));
+        } finally {
+            clusters.forEach(cluster -> cluster.lab.close());
         }
     }
 
-    private record Call(long began, long ended, String outcome) {
+    /** A service, and the process of the instance to which the event happens. */
+    private record Service(Event event, HostProcess victim, RemoteCaller caller) {}
 
-        static Call parse(String line) {
-            String[] parts = line.split("\t", 3);
-            return new Call(Long.parseLong(parts[0]), Long.parseLong(parts[1]), parts[2]);
-        }
-
-        boolean failed() {
-            return !outcome.matches("\\d+");
-        }
-    }
-
-    /** The processes of one try. Their logs and temporary files are in a directory of their own. */
-    private static final class Cluster implements AutoCloseable {
+    /** The processes of one try. */
+    private static final class Cluster {
 
         private final Variant variant;
-        private final Path directory;
-        private final List<Process> processes = new ArrayList<>();
-        private final List<List<Call>> callers = new ArrayList<>();
+        private final Lab lab;
+        private final List<Service> services = new ArrayList<>();
 
-        Cluster(Variant variant, Path directory) throws IOException {
+        Cluster(Variant variant, int number) {
             this.variant = variant;
-            this.directory = Files.createDirectories(directory);
+            lab = new Lab("dead/" + Results.name(variant) + "-" + number);
         }
 
-        List<String> measure(Event event) throws IOException, InterruptedException {
-            List<String> properties = new ArrayList<>(variant.properties);
-            properties.addAll(startRegistry());
-            List<Process> instances = new ArrayList<>();
-            for (int i = 1; i <= INSTANCES; i++) {
-                instances.add(startApplication("Instance", "inventory", "inventory" + i, properties));
+        /** If one cluster fails, the others go on. */
+        Optional<Cluster> attempt(Runnable step) {
+            try {
+                step.run();
+                return Optional.of(this);
+            } catch (RuntimeException e) {
+                Lab.progress(variant + " failed: " + e);
+                return Optional.empty();
             }
-            for (int i = 1; i <= CALLERS; i++) {
-                listen(startApplication("Caller", "shop", "shop" + i, properties));
-            }
-            awaitWarm();
+        }
 
+        void start() {
+            String classPath = variant.registry.classPath();
+            Supplier<Discovery> registry = variant.registry.start(lab, variant.properties);
+            HostProcess survivors = lab.host("survivors", classPath);
+            services.addAll(Lab.sideBySide(List.of(Event.values()), event -> {
+                String name = "inventory-" + Results.name(event);
+                Discovery discovery = registry.get().with(variant.properties);
+                HostProcess victim = lab.host(name, classPath);
+                for (int i = 0; i < INSTANCES; i++) {
+                    (i == 1 ? victim : survivors).instance(name, Lab.port(), discovery.next());
+                }
+                return new Service(event, victim, survivors.balancedCaller(name, discovery.next()));
+            }));
+        }
+
+        void measure() {
+            List<String> lines = new ArrayList<>(Results.read(Results.name(variant)));
+            Lab.sideBySide(services, this::measure).forEach(lines::add);
+            Results.write(Results.name(variant), lines);
+        }
+
+        private String measure(Service service) {
+            service.caller.start(CALLS_PER_SECOND);
+            Lab.sleepUntil(System.currentTimeMillis() + WARM_UP_MILLIS);
+            if (!Lab.await(READY_SECONDS, () -> isWarm(service.caller))) {
+                throw new IllegalStateException("the caller does not reach all instances; see " + lab.file(""));
+            }
+            Lab.progress(variant + ": " + service.event);
             long at = System.currentTimeMillis();
-            signal(instances.get(1), event);
+            lab.signal(service.victim, service.event.name());
             long end = at + variant.seconds * 1_000L;
-            Thread.sleep(end + TIMEOUT_MILLIS - System.currentTimeMillis());
-            return callers.stream()
-                    .map(calls -> variant + "\t" + event + "\t" + variant.seconds + "\t" + failures(calls, at, end))
-                    .toList();
-        }
-
-        private static void signal(Process instance, Event event) throws IOException, InterruptedException {
-            new ProcessBuilder("kill", "-" + event, Long.toString(instance.pid()))
-                    .inheritIO()
-                    .start()
-                    .waitFor();
+            Lab.sleepUntil(end + Caller.TIMEOUT.toMillis() + 500);
+            return service.event + "\t" + variant.seconds + "\t" + failures(service.caller, at, end);
         }
 
         /** Calls that were already running when it happened count as begun at that moment. */
-        private static String failures(List<Call> calls, long at, long end) {
-            synchronized (calls) {
-                return calls.stream()
-                        .filter(call -> call.failed() && call.ended >= at && call.began < end)
-                        .map(call -> Long.toString(Math.max(0, call.began - at)))
-                        .collect(Collectors.joining(","));
-            }
+        private static String failures(RemoteCaller caller, long at, long end) {
+            return caller.callsEndedSince(at).stream()
+                    .filter(call -> call.failed() && call.began() < end)
+                    .map(call -> Long.toString(Math.max(0, call.began() - at)))
+                    .collect(Collectors.joining(","));
         }
 
-        /** Starts the server, if there is one, and returns what its clients need to know. */
-        private List<String> startRegistry() throws IOException, InterruptedException {
-            int port = freePort();
-            switch (variant.registry) {
-                case EUREKA -> {
-                    List<String> properties = new ArrayList<>(variant.properties);
-                    properties.addAll(List.of(
-                            "spring.main.sources=org.springframework.cloud.netflix.eureka.server.EurekaServerMarkerConfiguration",
-                            "server.port=" + port,
-                            "eureka.instance.hostname=localhost",
-                            "eureka.client.service-url.defaultZone=http://localhost:" + port + "/eureka/",
-                            "eureka.client.register-with-eureka=false",
-                            "eureka.client.fetch-registry=false"));
-                    startApplication("Instance", "eureka", "eureka", properties);
-                    awaitPort(port);
-                    return List.of(
-                            "eureka.instance.hostname=localhost",
-                            "eureka.client.service-url.defaultZone=http://localhost:" + port + "/eureka/",
-                            "eureka.client.jersey.enabled=false"); // only the server needs it
-                }
-                case ZOOKEEPER -> {
-                    Path configuration = directory.resolve("zoo.cfg");
-                    Files.write(
-                            configuration,
-                            List.of(
-                                    "tickTime=2000", // as in ZooKeeper's sample
-                                    "dataDir=" + directory.resolve("data").toAbsolutePath(),
-                                    "clientPort=" + port,
-                                    "clientPortAddress=127.0.0.1",
-                                    "admin.enableServer=false"));
-                    Path logging = Files.writeString(directory.resolve("logback.xml"), "<configuration/>");
-                    start(
-                            "zookeeper",
-                            List.of(
-                                    "-Dlogback.configurationFile=" + logging,
-                                    "org.apache.zookeeper.server.ZooKeeperServerMain",
-                                    configuration.toString()));
-                    awaitPort(port);
-                    return List.of(
-                            "spring.cloud.zookeeper.connect-string=localhost:" + port,
-                            "spring.cloud.zookeeper.discovery.instance-host=localhost");
-                }
-                default -> {
-                    return List.of();
-                }
-            }
-        }
-
-        private Process startApplication(String type, String service, String name, List<String> properties)
-                throws IOException {
-            List<String> command = new ArrayList<>();
-            command.add(Failover.class.getPackageName() + "." + type);
-            // Those of one variant may set the port.
-            Stream.concat(
-                            Stream.of(
-                                    "spring.application.name=" + service,
-                                    "spring.main.banner-mode=off",
-                                    "logging.threshold.console=off",
-                                    "logging.file.name=" + directory.resolve(name + ".log"),
-                                    "eureka.instance.instance-id=" + name),
-                            properties.stream())
-                    .forEach(property -> command.add("--" + property));
-            if (properties.stream().noneMatch(property -> property.startsWith("server.port="))) {
-                command.add("--server.port=0");
-            }
-            return start(name, command);
-        }
-
-        private Process start(String name, List<String> main) throws IOException {
-            String classPath =
-                    Files.readString(Path.of("target", variant.registry.name().toLowerCase(Locale.ROOT) + ".cp"));
-            List<String> command = new ArrayList<>(List.of(
-                    Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                    "-Xmx128m",
-                    "-XX:+UseSerialGC",
-                    "-XX:TieredStopAtLevel=1",
-                    "-Djava.io.tmpdir=" + directory.toAbsolutePath(),
-                    "-cp",
-                    Path.of("target", "classes") + ":" + classPath.strip()));
-            command.addAll(main);
-            Process process = new ProcessBuilder(command)
-                    .redirectError(directory.resolve(name + ".err").toFile())
-                    .start();
-            processes.add(process);
-            return process;
-        }
-
-        private void listen(Process caller) {
-            List<Call> calls = new ArrayList<>();
-            callers.add(calls);
-            Thread reader = new Thread(() -> {
-                try (BufferedReader output = caller.inputReader()) {
-                    for (String line = output.readLine(); line != null; line = output.readLine()) {
-                        synchronized (calls) {
-                            calls.add(Call.parse(line));
-                        }
-                    }
-                } catch (IOException e) {
-                    // It was killed.
-                }
-            });
-            reader.setDaemon(true);
-            reader.start();
-        }
-
-        /** Waits until each caller has reached all instances for some seconds without a failure. */
-        private void awaitWarm() throws InterruptedException {
-            long deadline = System.currentTimeMillis() + READY_MILLIS;
-            while (!callers.stream().allMatch(Cluster::isWarm)) {
-                if (System.currentTimeMillis() > deadline
-                        || !processes.stream().allMatch(Process::isAlive)) {
-                    throw new IllegalStateException("the callers do not reach all instances; see " + directory);
-                }
-                Thread.sleep(100);
-            }
-        }
-
-        private static boolean isWarm(List<Call> calls) {
-            long since = System.currentTimeMillis() - WARM_UP_MILLIS;
-            synchronized (calls) {
-                List<Call> recent =
-                        calls.stream().filter(call -> call.began >= since).toList();
-                return !calls.isEmpty()
-                        && calls.get(0).began < since
-                        && recent.stream().noneMatch(Call::failed)
-                        && recent.stream().map(Call::outcome).distinct().count() == INSTANCES;
-            }
-        }
-
-        private static int freePort() throws IOException {
-            try (ServerSocket socket = new ServerSocket(0)) {
-                return socket.getLocalPort();
-            }
-        }
-
-        private static void awaitPort(int port) throws InterruptedException {
-            for (long deadline = System.currentTimeMillis() + READY_MILLIS; ; Thread.sleep(100)) {
-                try {
-                    new Socket(InetAddress.getLoopbackAddress(), port).close();
-                    return;
-                } catch (IOException e) {
-                    if (System.currentTimeMillis() > deadline) {
-                        throw new IllegalStateException("the registry does not start", e);
-                    }
-                }
-            }
-        }
-
-        @Override
-        public void close() {
-            processes.forEach(Process::destroyForcibly);
-            processes.forEach(process -> process.onExit().join());
+        /** Whether no call has failed for some seconds, and all instances are being called. */
+        private static boolean isWarm(RemoteCaller caller) {
+            long now = System.currentTimeMillis();
+            List<Call> recent = caller.callsEndedSince(now - WARM_UP_MILLIS);
+            Map<Integer, Long> lastSecond = recent.stream()
+                    .filter(call -> call.ended() > now - 1_000)
+                    .collect(Collectors.groupingBy(Call::port, Collectors.counting()));
+            return recent.stream().noneMatch(Call::failed)
+                    && lastSecond.values().stream()
+                                    .filter(calls -> calls >= CALLS_PER_SECOND / INSTANCES / 2)
+                                    .count()
+                            == INSTANCES;
         }
     }
 }

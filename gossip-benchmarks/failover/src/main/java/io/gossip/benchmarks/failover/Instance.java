@@ -1,8 +1,15 @@
 package io.gossip.benchmarks.failover;
 
-import org.springframework.boot.SpringApplication;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.stream.Stream;
 import org.springframework.boot.SpringBootConfiguration;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.boot.health.contributor.Health;
+import org.springframework.boot.health.contributor.HealthIndicator;
+import org.springframework.context.annotation.Bean;
+import org.springframework.core.env.Environment;
+import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RestController;
 
@@ -10,20 +17,58 @@ import org.springframework.web.bind.annotation.RestController;
 @SpringBootConfiguration
 @EnableAutoConfiguration
 @RestController
-public class Instance {
+class Instance {
+
+    /** How an instance treats its calls. */
+    enum Condition {
+        /** Answers at once. */
+        IDLE(0),
+        WELL(5),
+        FAILS(0),
+        HANGS(3_000),
+        SLOW(300),
+        /** Answers as if it were well, but its readiness probe fails. */
+        UNREADY(5);
+
+        private final int millis;
+
+        Condition(int millis) {
+            this.millis = millis;
+        }
+    }
+
+    private final String port;
+    private final Queue<Long> arrivals = new ConcurrentLinkedQueue<>();
+    private volatile Condition condition = Condition.IDLE;
+
+    Instance(Environment environment) {
+        port = environment.getRequiredProperty("server.port");
+    }
+
+    @Bean
+    HealthIndicator database() {
+        return () -> (condition == Condition.UNREADY ? Health.down() : Health.up()).build();
+    }
 
     /** Says which instance answers. */
     @GetMapping("/who")
-    long who() {
-        return ProcessHandle.current().pid();
+    ResponseEntity<String> who() throws InterruptedException {
+        Condition now = condition;
+        if (now != Condition.IDLE) {
+            arrivals.add(System.currentTimeMillis());
+        }
+        if (now.millis > 0) {
+            Thread.sleep(now.millis);
+        }
+        return ResponseEntity.status(now == Condition.FAILS ? 500 : 200).body(port);
     }
 
-    /**
-     * Starts it.
-     *
-     * @param args Spring Boot's
-     */
-    public static void main(String[] args) {
-        SpringApplication.run(Instance.class, args);
+    void become(Condition next) {
+        condition = next;
+    }
+
+    /** When calls have arrived, except while it was idle. */
+    Stream<Long> arrivals() {
+        return arrivals.stream();
     }
 }

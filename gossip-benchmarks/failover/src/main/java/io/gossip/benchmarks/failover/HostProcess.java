@@ -1,0 +1,123 @@
+package io.gossip.benchmarks.failover;
+
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** A {@link Host}, as the benchmark sees it. */
+final class HostProcess {
+
+    /** An instance in a host. */
+    record RemoteInstance(HostProcess host, int port) {
+
+        String address() {
+            return "127.0.0.1:" + port;
+        }
+
+        void become(Instance.Condition condition) {
+            host.ask("become", address(), condition.name());
+        }
+
+        List<Long> arrivalsSince(long millis) {
+            return items(host.ask("arrivals", address(), Long.toString(millis)))
+                    .map(Long::valueOf)
+                    .toList();
+        }
+    }
+
+    /** A caller in a host. */
+    record RemoteCaller(HostProcess host, String name) {
+
+        void start(int perSecond) {
+            host.ask("start", name, Integer.toString(perSecond));
+        }
+
+        void stop() {
+            host.ask("stop", name);
+        }
+
+        long time(int calls) {
+            return Long.parseLong(host.ask("time", name, Integer.toString(calls)));
+        }
+
+        List<Call> callsEndedSince(long millis) {
+            return items(host.ask("calls", name, Long.toString(millis)))
+                    .map(Call::parse)
+                    .toList();
+        }
+    }
+
+    private final Process process;
+    private final Path log;
+    private final PrintWriter commands;
+    private final BufferedReader replies;
+    private final AtomicInteger callers = new AtomicInteger();
+
+    HostProcess(Process process, Path log) {
+        this.process = process;
+        this.log = log;
+        commands = new PrintWriter(process.outputWriter(StandardCharsets.UTF_8), true);
+        replies = process.inputReader(StandardCharsets.UTF_8);
+    }
+
+    long pid() {
+        return process.pid();
+    }
+
+    RemoteInstance instance(String service, int port, List<String> properties) {
+        RemoteInstance instance = new RemoteInstance(this, port);
+        ask(
+                List.of("instance", instance.address(), "spring.application.name=" + service, "server.port=" + port),
+                properties);
+        return instance;
+    }
+
+    /** A Spring application that calls a service by its name. */
+    RemoteCaller balancedCaller(String service, List<String> properties) {
+        String name = "caller" + callers.incrementAndGet() + "-of-" + service;
+        ask(List.of("balanced", name, service, "spring.application.name=" + name), properties);
+        return new RemoteCaller(this, name);
+    }
+
+    RemoteCaller directCaller(String address) {
+        return caller("direct", address);
+    }
+
+    RemoteCaller finagleCaller(List<RemoteInstance> instances) {
+        return caller("finagle", instances.stream().map(RemoteInstance::address).collect(Collectors.joining(",")));
+    }
+
+    private RemoteCaller caller(String kind, String target) {
+        String name = kind + callers.incrementAndGet();
+        ask(kind, name, target);
+        return new RemoteCaller(this, name);
+    }
+
+    private void ask(List<String> words, List<String> properties) {
+        ask(Stream.concat(words.stream(), properties.stream()).toArray(String[]::new));
+    }
+
+    private synchronized String ask(String... words) {
+        commands.println(String.join("\t", words));
+        try {
+            String reply = replies.readLine();
+            if (reply == null) {
+                throw new IllegalStateException("'" + words[0] + " " + words[1] + "' failed; see " + log);
+            }
+            return reply;
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private static Stream<String> items(String reply) {
+        return Stream.of(reply.split(",")).filter(item -> !item.isEmpty());
+    }
+}
