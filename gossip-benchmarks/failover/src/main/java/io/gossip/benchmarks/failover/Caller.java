@@ -32,10 +32,15 @@ final class Caller {
         this.client = client;
     }
 
-    /** Calls at a fixed rate, whether or not earlier calls have ended. */
+    /**
+     * Calls at a fixed rate, whether or not earlier calls have ended. Some calls go first, one after the other, because calls would pile up
+     * while their code is loaded and interpreted.
+     */
     @SuppressWarnings("FutureReturnValueIgnored") // stop() ends it
-    void start(int perSecond) {
-        call(); // the first one loads classes, and others would pile up behind it
+    void start(int perSecond, int warmUpCalls) {
+        for (int i = 0; i < warmUpCalls; i++) {
+            call();
+        }
         ticks.scheduleAtFixedRate(() -> threads.execute(this::call), 0, 1_000_000 / perSecond, TimeUnit.MICROSECONDS);
     }
 

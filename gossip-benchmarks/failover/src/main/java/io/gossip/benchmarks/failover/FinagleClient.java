@@ -5,25 +5,20 @@ import com.twitter.finagle.Service;
 import com.twitter.finagle.http.Request;
 import com.twitter.finagle.http.Response;
 import com.twitter.finagle.http.service.HttpResponseClassifier;
-import com.twitter.finagle.loadbalancer.Balancers;
-import com.twitter.finagle.loadbalancer.LoadBalancerFactory;
-import com.twitter.finagle.util.Rngs;
 import com.twitter.util.Await;
 import com.twitter.util.Duration;
 import java.io.IOException;
 import java.util.concurrent.Callable;
 
-/** Finagle with its default failure accrual, and Peak EWMA, the balancer that it offers for slow instances. */
+/** Finagle with its defaults: failure accrual, and the less loaded of two random instances. */
 final class FinagleClient {
 
     private FinagleClient() {}
 
     static Callable<String> of(String name, String addresses) {
-        LoadBalancerFactory peakEwma = Balancers.p2cPeakEwma(Duration.fromSeconds(10), Rngs.threadLocal()); // defaults
         Service<Request, Response> service = Http.client()
                 .withRequestTimeout(Duration.fromMilliseconds(Caller.TIMEOUT.toMillis()))
                 .withResponseClassifier(HttpResponseClassifier.ServerErrorsAsFailures())
-                .configured(new LoadBalancerFactory.Param(peakEwma).mk())
                 .newService(addresses, name);
         return () -> {
             Request request = Request.apply("/who");

@@ -22,10 +22,14 @@ import org.springframework.context.ConfigurableApplicationContext;
  */
 public final class Host {
 
-    private static final int WARM_UP_CALLS = 20;
+    /** Enough to have the code compiled, which only the first instance and the first caller of a JVM need. */
+    private static final int WARM_UP_CALLS = 400;
 
     private final Map<String, ConfigurableApplicationContext> applications = new HashMap<>();
     private final Map<String, Caller> callers = new HashMap<>();
+
+    private boolean hasServed;
+    private boolean hasCalled;
 
     private Host() {}
 
@@ -55,7 +59,8 @@ public final class Host {
         switch (command) {
             case "instance" -> {
                 run(name, Instance.class, WebApplicationType.SERVLET, arguments);
-                warmUp(name);
+                warmUp(name, hasServed ? 1 : WARM_UP_CALLS);
+                hasServed = true;
             }
             case "balanced" -> {
                 run(name, SpringClient.class, WebApplicationType.NONE, arguments.subList(1, arguments.size()));
@@ -64,7 +69,10 @@ public final class Host {
             case "direct" -> callers.put(name, new Caller(name, SpringClient.direct(first)));
             case "finagle" -> callers.put(name, new Caller(name, FinagleClient.of(name, first)));
             case "become" -> instance(name).become(Instance.Condition.valueOf(first));
-            case "start" -> callers.get(name).start(Integer.parseInt(first));
+            case "start" -> {
+                callers.get(name).start(Integer.parseInt(first), hasCalled ? 1 : WARM_UP_CALLS);
+                hasCalled = true;
+            }
             case "stop" -> callers.get(name).stop();
             case "time" -> {
                 return Long.toString(callers.get(name).time(Integer.parseInt(first)));
@@ -96,8 +104,8 @@ public final class Host {
     }
 
     /** The first calls of a JVM are slow, which a balancer would hold against the instance. */
-    private static void warmUp(String address) throws IOException {
-        for (int i = 0; i < WARM_UP_CALLS; i++) {
+    private static void warmUp(String address, int calls) throws IOException {
+        for (int i = 0; i < calls; i++) {
             try (InputStream answer =
                     URI.create("http://" + address + "/who").toURL().openStream()) {
                 answer.readAllBytes();
