@@ -6,7 +6,7 @@ spring:
       inventory:
         # Limits the delay that an unresponsive instance causes.
         connect-timeout: 500ms
-        read-timeout: 2s
+        read-timeout: 1s
   cloud:
     loadbalancer:
       # Creates the load balancer at start, so that the first call is not delayed.

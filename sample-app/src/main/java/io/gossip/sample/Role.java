@@ -2,7 +2,9 @@ package io.gossip.sample;
 
 import io.gossip.sample.demo.DemoConfiguration;
 import io.gossip.sample.demo.DemoLauncher;
+import io.gossip.sample.inventory.Condition;
 import io.gossip.sample.inventory.InventoryApplication;
+import io.gossip.sample.inventory.Sickness;
 import io.gossip.sample.storefront.StorefrontApplication;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -36,8 +38,9 @@ enum Role {
         if (this == DEMO && !child) {
             System.exit(DemoLauncher.run(options));
         }
+        Sickness sickness = new Sickness();
         if (child) {
-            ParentWatch.exitWhenParentIsGone(System.in);
+            ParentWatch.exitWhenParentIsGone(System.in, line -> sickness.become(Condition.valueOf(line)));
         }
         List<String> springOptions = options.stream()
                 .filter(option -> !option.equals(CHILD))
@@ -47,6 +50,9 @@ enum Role {
         application.setAdditionalProfiles(profiles());
         application.setDefaultProperties(defaults(child, springOptions));
         application.addListeners(new ReadyMessage());
+        if (this == INVENTORY) {
+            application.addInitializers(context -> context.getBeanFactory().registerSingleton("sickness", sickness));
+        }
         application.run(springOptions.toArray(String[]::new));
     }
 

@@ -1,9 +1,11 @@
 package io.gossip.sample.demo;
 
+import io.gossip.sample.inventory.Condition;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.ObjIntConsumer;
@@ -14,6 +16,7 @@ final class ChildProcess {
     private final Process process;
     private final String name;
     private volatile boolean stopping;
+    private volatile Condition condition = Condition.WELL;
 
     private ChildProcess(Process process, String name) {
         this.process = process;
@@ -53,6 +56,21 @@ final class ChildProcess {
 
     boolean stopping() {
         return stopping;
+    }
+
+    Condition condition() {
+        return condition;
+    }
+
+    /** Tells the process how to treat its calls. */
+    void become(Condition next) {
+        try {
+            process.getOutputStream().write((next.name() + "\n").getBytes(StandardCharsets.UTF_8));
+            process.getOutputStream().flush();
+            condition = next;
+        } catch (IOException alreadyGone) {
+            // The process is stopping or has ended.
+        }
     }
 
     /** Requests a graceful shutdown. */

@@ -1,5 +1,6 @@
 package io.gossip.sample.demo;
 
+import io.gossip.sample.inventory.Condition;
 import io.gossip.sample.storefront.OwnProcesses;
 import io.gossip.sample.storefront.Timeline;
 import io.gossip.sample.storefront.Timeline.Kind;
@@ -77,6 +78,16 @@ final class Fleet implements OwnProcesses, DisposableBean {
         return child != null;
     }
 
+    /** Makes an inventory sick or well. Returns false if there is none with this name. */
+    synchronized boolean change(String name, Condition condition) {
+        ChildProcess child = processes.get(name);
+        if (child != null && !child.stopping() && child.condition() != condition) {
+            timeline.add(kindOf(condition), name);
+            child.become(condition);
+        }
+        return child != null;
+    }
+
     @Override
     public synchronized List<OwnProcess> running() {
         return processes.values().stream().map(Fleet::view).toList();
@@ -116,6 +127,15 @@ final class Fleet implements OwnProcesses, DisposableBean {
     }
 
     private static OwnProcess view(ChildProcess child) {
-        return new OwnProcess(child.name(), child.pid(), child.stopping());
+        return new OwnProcess(child.name(), child.pid(), child.stopping(), child.condition());
+    }
+
+    private static Kind kindOf(Condition condition) {
+        return switch (condition) {
+            case WELL -> Kind.RECOVERED;
+            case FAILING -> Kind.FAILING;
+            case HANGING -> Kind.HANGING;
+            case SLOW -> Kind.SLOW;
+        };
     }
 }

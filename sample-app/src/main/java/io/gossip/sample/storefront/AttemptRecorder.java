@@ -11,7 +11,9 @@ import org.springframework.cloud.client.loadbalancer.CompletionContext;
 import org.springframework.cloud.client.loadbalancer.LoadBalancerLifecycle;
 import org.springframework.cloud.client.loadbalancer.Request;
 import org.springframework.cloud.client.loadbalancer.Response;
+import org.springframework.cloud.client.loadbalancer.ResponseData;
 import org.springframework.core.NestedExceptionUtils;
+import org.springframework.http.HttpStatusCode;
 import org.springframework.stereotype.Component;
 
 /** Records all attempts that the load balancer reports, including those that a retry hides from the caller. */
@@ -39,12 +41,18 @@ final class AttemptRecorder implements LoadBalancerLifecycle<Object, Object, Ser
         if (instance == null) {
             return;
         }
-        String failure = reason(completion.getThrowable());
+        String failure = completion.getClientResponse() instanceof ResponseData response
+                ? serverError(response.getHttpStatus())
+                : reason(completion.getThrowable());
         String id = Objects.requireNonNullElse(instance.getInstanceId(), instance.getHost() + ":" + instance.getPort());
         attempts.add(new Attempt(id, failure));
         if (failure != null) {
             log.info("{} did not answer: {}", id, failure);
         }
+    }
+
+    private static @Nullable String serverError(@Nullable HttpStatusCode status) {
+        return status != null && status.is5xxServerError() ? "status " + status.value() : null;
     }
 
     private static @Nullable String reason(@Nullable Throwable failure) {

@@ -1,5 +1,6 @@
 package io.gossip.sample.storefront;
 
+import io.gossip.sample.inventory.Condition;
 import java.util.List;
 
 /** Instances that this application has started. Only the demo has them. */
@@ -18,6 +19,7 @@ public interface OwnProcesses {
      * @param name name of its node
      * @param pid process id
      * @param stopping whether it has been told to stop
+     * @param condition how it has been told to treat its calls
      */
-    record OwnProcess(String name, long pid, boolean stopping) {}
+    record OwnProcess(String name, long pid, boolean stopping, Condition condition) {}
 }

@@ -127,6 +127,18 @@ public class Timeline {
         /** The demo killed the process. */
         @JsonProperty("killed")
         KILLED,
+        /** The demo made its calls fail. */
+        @JsonProperty("failing")
+        FAILING,
+        /** The demo made its calls hang. */
+        @JsonProperty("hanging")
+        HANGING,
+        /** The demo slowed its calls down. */
+        @JsonProperty("slow")
+        SLOW,
+        /** The demo made it well again. */
+        @JsonProperty("recovered")
+        RECOVERED,
         /** The process ended unexpectedly. */
         @JsonProperty("crashed")
         CRASHED;

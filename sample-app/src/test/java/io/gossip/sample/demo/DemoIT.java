@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.gossip.sample.inventory.Condition;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -45,6 +46,13 @@ class DemoIT {
 
             assertThat(page).contains(demo.inventories()).contains("3 members, 2 inventories", "42 in stock");
             assertThat(page).contains("<b id=\"failed\">0</b>").doesNotContain("<b id=\"answered\">0</b>");
+            assertThat(page).contains("disabled=\"\">Recover</button>").doesNotContain("class=\"state sick\"");
+
+            change(demo, demo.inventories().get(0), Condition.FAILING);
+            page = browser.orElseThrow().domAfter(2_000, demo.url() + "/", directory);
+
+            assertThat(page)
+                    .contains("class=\"state sick\">failing<", "was made to fail", "disabled=\"\">Fail</button>");
         }
     }
 
@@ -118,6 +126,12 @@ class DemoIT {
 
         assertThat(children).noneMatch(ProcessHandle::isAlive);
         assertThat(demo.output()).as("no stack trace").noneMatch(line -> line.contains("\tat "));
+    }
+
+    private static void change(DemoProcess demo, String inventory, Condition condition) {
+        assertThat(demo.send("PUT", "/api/demo/inventories/" + inventory + "?condition=" + condition)
+                        .statusCode())
+                .isEqualTo(202);
     }
 
     private static int end(DemoProcess demo, String inventory, String query) {

@@ -6,6 +6,7 @@ import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.verify;
 
 import io.gossip.sample.Http;
+import io.gossip.sample.inventory.Condition;
 import io.gossip.sample.storefront.OwnProcesses.OwnProcess;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -19,7 +20,7 @@ class FleetControllerTest {
 
     @Test
     void startsAnInventory() {
-        given(fleet.startOne()).willReturn(Optional.of(new OwnProcess("inventory-7", 7, false)));
+        given(fleet.startOne()).willReturn(Optional.of(new OwnProcess("inventory-7", 7, false, Condition.WELL)));
 
         assertThat(http.post().uri("/api/demo/inventories"))
                 .hasStatus(HttpStatus.CREATED)
@@ -52,7 +53,19 @@ class FleetControllerTest {
     }
 
     @Test
+    void makesAnInventorySick() {
+        given(fleet.change("inventory-7", Condition.SLOW)).willReturn(true);
+
+        assertThat(http.put().uri("/api/demo/inventories/inventory-7?condition=SLOW"))
+                .hasStatus(HttpStatus.ACCEPTED);
+        assertThat(http.put().uri("/api/demo/inventories/inventory-7?condition=BORED"))
+                .hasStatus(HttpStatus.BAD_REQUEST);
+    }
+
+    @Test
     void rejectsUnknownInventories() {
+        assertThat(http.put().uri("/api/demo/inventories/inventory-8?condition=SLOW"))
+                .hasStatus(HttpStatus.NOT_FOUND);
         assertThat(http.delete().uri("/api/demo/inventories/inventory-8")).hasStatus(HttpStatus.NOT_FOUND);
     }
 }

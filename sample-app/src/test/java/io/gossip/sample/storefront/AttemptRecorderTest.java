@@ -13,6 +13,10 @@ import org.springframework.cloud.client.loadbalancer.CompletionContext.Status;
 import org.springframework.cloud.client.loadbalancer.DefaultRequest;
 import org.springframework.cloud.client.loadbalancer.DefaultResponse;
 import org.springframework.cloud.client.loadbalancer.EmptyResponse;
+import org.springframework.cloud.client.loadbalancer.ResponseData;
+import org.springframework.http.HttpHeaders;
+import org.springframework.http.HttpStatus;
+import org.springframework.util.LinkedMultiValueMap;
 
 class AttemptRecorderTest {
 
@@ -36,10 +40,25 @@ class AttemptRecorderTest {
     }
 
     @Test
+    void aServerErrorIsAFailureButAClientErrorIsNot() {
+        answered("inventory-1", HttpStatus.INTERNAL_SERVER_ERROR);
+        answered("inventory-2", HttpStatus.NOT_FOUND);
+
+        assertThat(attempts.list())
+                .containsExactly(new Attempt("inventory-1", "status 500"), new Attempt("inventory-2", null));
+    }
+
+    @Test
     void recordsNothingIfThereIsNoInstance() {
         recorder.onComplete(new CompletionContext<>(Status.DISCARD, new DefaultRequest<>(), new EmptyResponse()));
 
         assertThat(attempts.list()).isEmpty();
+    }
+
+    private void answered(String instance, HttpStatus status) {
+        ResponseData response = new ResponseData(status, new HttpHeaders(), new LinkedMultiValueMap<>(), null);
+        recorder.onComplete(new CompletionContext<>(
+                Status.SUCCESS, new DefaultRequest<>(), new DefaultResponse(instance(instance)), response));
     }
 
     private void failed(String instance, Exception failure) {

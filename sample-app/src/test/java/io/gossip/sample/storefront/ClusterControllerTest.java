@@ -5,6 +5,7 @@ import static org.mockito.BDDMockito.given;
 import static org.mockito.Mockito.mock;
 
 import io.gossip.sample.Http;
+import io.gossip.sample.inventory.Condition;
 import io.gossip.sample.storefront.OwnProcesses.OwnProcess;
 import io.gossip.sample.storefront.Timeline.Kind;
 import io.gossip.serf.Member;
@@ -60,13 +61,14 @@ class ClusterControllerTest {
 
     @Test
     void returnsTheProcessesOfTheDemo() {
-        given(processes.getIfAvailable()).willReturn(() -> List.of(new OwnProcess("inventory-2", 2, true)));
+        given(processes.getIfAvailable())
+                .willReturn(() -> List.of(new OwnProcess("inventory-2", 2, true, Condition.WELL)));
 
         assertThat(http.get().uri("/api/cluster"))
                 .bodyJson()
                 .extractingPath("$.processes")
                 .asArray()
-                .containsExactly(Map.of("name", "inventory-2", "pid", 2, "stopping", true));
+                .containsExactly(Map.of("name", "inventory-2", "pid", 2, "stopping", true, "condition", "WELL"));
     }
 
     private static Member member(String name, int port, MemberStatus status, Map<String, String> tags) {
