@@ -237,7 +237,8 @@ final class PacketKeys {
             return false;
         }
         Key youngest = keys.get(0);
-        long spacing = mixed ? settlingNanos() : SPACING_NANOS;
+        // The older release keeps each key for long, and has room for only 16.
+        long spacing = mixed && accepted().count() > 1 ? settlingNanos() : SPACING_NANOS;
         long waited = Math.min(loop.nanoTime() - youngest.exposedAt, youngest.age() - spacing);
         return waited >= SECOND * (Integer.SIZE - Integer.numberOfLeadingZeros(cluster.rank()));
     }

@@ -94,7 +94,7 @@ class PacketKeysTest implements PacketKeys.Cluster {
     void retiredKeyStaysRetiredIfItIsToldAgain() {
         PacketKeys keys = startWithExpiringHolder();
         time.advance(Duration.ofMinutes(1));
-        learn(keys, good(THEIRS, 1060));
+        learn(keys, good(THEIRS, 80));
         assertThat(told(keys)).extracting(Entry::state).containsExactly(State.GOOD, State.RETIRED);
         assertThat(ring.encrypting()).isNotEqualTo(THEIRS);
     }
@@ -163,7 +163,7 @@ class PacketKeysTest implements PacketKeys.Cluster {
 
     private PacketKeys startWithExpiringHolder() {
         PacketKeys keys = start();
-        learn(keys, good(THEIRS, 1000));
+        learn(keys, good(THEIRS, 20));
         keys.answer(new Access(loop.calendarTime().plusSeconds(5), Certificates.AUTHORITY), KeyGreeting.EMPTY);
         return keys;
     }
