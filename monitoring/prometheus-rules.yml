@@ -107,3 +107,11 @@ groups:
         annotations:
           summary: Callers do not find {{ $labels.instance }}, because another instance has its name
           description: Remove gossip.node-name, or make it unique.
+      - alert: GossipInstanceAvoided
+        expr: gossip_loadbalancer_avoided > 0
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ $labels.instance }} avoids {{ $value }} instances of {{ $labels.target }} as {{ $labels.reason }}"
+          description: The log and the endpoint gossip of the caller name them. Look at their logs, and at what they depend on.

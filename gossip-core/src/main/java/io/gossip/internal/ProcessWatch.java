@@ -35,4 +35,11 @@ public interface ProcessWatch {
      * @return false again when the member answers, and when it has left or been declared dead
      */
     boolean isGone(String member);
+
+    /**
+     * Lets a caller keep what it has derived from {@link #isGone}.
+     *
+     * @return a number that grows whenever that changes for a member
+     */
+    long version();
 }

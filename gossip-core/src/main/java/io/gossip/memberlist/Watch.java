@@ -57,7 +57,7 @@ final class Watch implements WatchStream.Listener {
             FailureDetector detector,
             SecureStreams streams,
             BadInput badInput,
-            Set<String> gone) {}
+            GoneMembers gone) {}
 
     private final Tools tools;
     private final Probe.Tools node;

@@ -40,7 +40,7 @@ final class Watches implements ProcessWatch {
     }
 
     private final Map<String, Called> names = new ConcurrentHashMap<>();
-    private final Set<String> gone = ConcurrentHashMap.newKeySet();
+    private final GoneMembers gone = new GoneMembers();
     private final Probe.Tools node;
     private final EventLoop loop;
     private final Watch.Tools tools;
@@ -74,7 +74,12 @@ final class Watches implements ProcessWatch {
 
     @Override
     public boolean isGone(String member) {
-        return !gone.isEmpty() && gone.contains(member);
+        return gone.contains(member);
+    }
+
+    @Override
+    public long version() {
+        return gone.version();
     }
 
     /** Follows a change in the membership. */

@@ -132,6 +132,11 @@ public final class Serf implements AutoCloseable {
         public boolean isGone(String member) {
             return engine.watch.isGone(member);
         }
+
+        @Override
+        public long version() {
+            return engine.watch.version();
+        }
     }
 
     private final ProcessWatch processWatch = new CurrentWatch();

@@ -317,12 +317,21 @@ class AlertRulesIT {
     }
 
     @Test
+    void anInstanceIsAvoidedForLong() throws Exception {
+        startCluster(2);
+        running.get(0).registry().gauge("gossip.loadbalancer.avoided", 1);
+        run(Duration.ofMinutes(20));
+        assertFired("GossipInstanceAvoided");
+    }
+
+    @Test
     void rulesAndDashboardOnlyUseMetersThatExist() throws Exception {
         startCluster(2);
         TreeSet<String> known = series.keySet().stream()
                 .map(name -> name.substring(0, name.indexOf('{')))
                 .collect(Collectors.toCollection(TreeSet::new));
         known.add("gossip_members_expected");
+        known.add("gossip_loadbalancer_avoided"); // of the starter
         for (Path file : List.of(RULES, DASHBOARD)) {
             assertThat(Pattern.compile("gossip_\\w+")
                             .matcher(Files.readString(file))

@@ -17,6 +17,7 @@ import io.gossip.serf.SerfConfig;
 import io.gossip.serf.Tags;
 import io.gossip.wire.Address;
 import io.gossip.wire.Versions;
+import io.gossip.spring.boot.internal.AvoidedInstances;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -39,6 +40,7 @@ public final class GossipEndpoint {
     private static final int QUEUES_SECONDS = 1;
 
     private final Serf serf;
+    private final AvoidedInstances avoided;
 
     /**
      * Creates the endpoint.
@@ -46,7 +48,12 @@ public final class GossipEndpoint {
      * @param serf the node
      */
     public GossipEndpoint(Serf serf) {
+        this(serf, List::of);
+    }
+
+    GossipEndpoint(Serf serf, AvoidedInstances avoided) {
         this.serf = serf;
+        this.avoided = avoided;
     }
 
     /**
@@ -63,7 +70,8 @@ public final class GossipEndpoint {
                 serf.history().stream()
                         .map(member ->
                                 new ChangeDescriptor(member.cause().since(), member.name(), MemberLog.describe(member)))
-                        .toList());
+                        .toList(),
+                avoided.all().stream().map(GossipEndpoint::describe).toList());
     }
 
     /**
@@ -75,6 +83,11 @@ public final class GossipEndpoint {
     @ReadOperation
     public @Nullable MemberDescriptor member(@Selector String name) {
         return serf.member(name).map(this::describe).orElse(null);
+    }
+
+    private static AvoidedDescriptor describe(AvoidedInstances.Avoided instance) {
+        return new AvoidedDescriptor(
+                instance.service(), instance.address(), instance.reason(), instance.explanation(), instance.since());
     }
 
     private NodeDescriptor describeSelf() {
@@ -177,13 +190,31 @@ public final class GossipEndpoint {
      * @param members all members including the node itself, sorted by name
      * @param services the instances by the name of their service, without those that left
      * @param history the last 300 changes of members, the last one first
+     * @param avoided the instances that the calls of this application avoid
      */
     public record ClusterDescriptor(
             NodeDescriptor self,
             List<MemberDescriptor> members,
             Map<String, List<InstanceDescriptor>> services,
-            List<ChangeDescriptor> history)
+            List<ChangeDescriptor> history,
+            List<AvoidedDescriptor> avoided)
             implements OperationResponseBody {
+
+        /**
+         * A cluster in which no instance is avoided.
+         *
+         * @param self the node
+         * @param members all members including the node itself, sorted by name
+         * @param services the instances by the name of their service
+         * @param history the last changes of members, the last one first
+         */
+        public ClusterDescriptor(
+                NodeDescriptor self,
+                List<MemberDescriptor> members,
+                Map<String, List<InstanceDescriptor>> services,
+                List<ChangeDescriptor> history) {
+            this(self, members, services, history, List.of());
+        }
 
         /**
          * A cluster without a history.
@@ -208,6 +239,17 @@ public final class GossipEndpoint {
      */
     public record InstanceDescriptor(
             String id, String member, String uri, @Nullable String zone, String state, Map<String, String> metadata) {}
+
+    /**
+     * An instance that the calls of this application avoid.
+     *
+     * @param service the name under which the application calls it
+     * @param address its host and port
+     * @param reason {@code refusing}, {@code suspected}, {@code unhealthy}, {@code failing} or {@code slow}
+     * @param explanation the reason as in the log
+     * @param since when the application began to avoid it
+     */
+    public record AvoidedDescriptor(String service, String address, String reason, String explanation, Instant since) {}
 
     /**
      * A change of a member.

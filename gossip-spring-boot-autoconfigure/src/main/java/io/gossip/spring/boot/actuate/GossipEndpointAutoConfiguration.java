@@ -6,6 +6,8 @@ import io.gossip.spring.boot.GossipAutoConfiguration;
 import io.gossip.spring.boot.GossipProperties;
 import io.gossip.spring.boot.internal.ServiceWeight;
 import io.gossip.spring.boot.registry.ServiceStatus;
+import io.gossip.spring.boot.internal.AvoidedInstances;
+import java.util.List;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.springframework.aot.hint.BindingReflectionHintsRegistrar;
@@ -48,18 +50,18 @@ public final class GossipEndpointAutoConfiguration {
     @Bean
     @ConditionalOnAvailableEndpoint
     @ConditionalOnMissingBean
-    GossipEndpoint gossipEndpoint(Serf serf) {
-        return new GossipEndpoint(serf);
+    GossipEndpoint gossipEndpoint(Serf serf, ObjectProvider<AvoidedInstances> avoided) {
+        return new GossipEndpoint(serf, orNone(avoided));
     }
 
     /** Needs no exposed endpoint {@code gossip}. Its path can be changed by a property. */
     @Bean
     @ConditionalOnAvailableEndpoint
     @Conditional(OnClusterVisibleCondition.class)
-    GossipPageEndpoint gossipPageEndpoint(GossipNode node, GossipProperties properties, Environment environment) {
+    GossipPageEndpoint gossipPageEndpoint(GossipNode node, GossipProperties properties, Environment environment, ObjectProvider<AvoidedInstances> avoided) {
         String path = environment.getProperty("management.endpoints.web.path-mapping.gossippage", "gossippage");
         return new GossipPageEndpoint(
-                new PageState(node, properties.expectedMembers()), path.substring(path.lastIndexOf('/') + 1));
+                new PageState(node, properties.expectedMembers(), orNone(avoided)), path.substring(path.lastIndexOf('/') + 1));
     }
 
     /** Not for applications that only allow changes by all endpoints: they have known this one as read-only. */
@@ -83,6 +85,10 @@ public final class GossipEndpointAutoConfiguration {
         String secret = properties.encryption().key();
         return data ->
                 isNameOfTheKey(data.getKey()) || contains(data.getValue(), secret) ? data.withSanitizedValue() : data;
+    }
+
+    private static AvoidedInstances orNone(ObjectProvider<AvoidedInstances> avoided) {
+        return avoided.getIfAvailable(() -> List::of);
     }
 
     private static boolean isNameOfTheKey(String name) {

@@ -9,6 +9,7 @@ import io.gossip.serf.Serf;
 import io.gossip.spring.boot.actuate.GossipEndpoint.ClusterDescriptor;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
+import io.gossip.spring.boot.internal.AvoidedInstances;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -43,11 +44,11 @@ final class PageState {
      *
      * @param expectedMembers how many members the cluster should have; null if that is unknown
      */
-    PageState(GossipNode node, @Nullable Integer expectedMembers) {
+    PageState(GossipNode node, @Nullable Integer expectedMembers, AvoidedInstances avoided) {
         this.node = node;
         this.serf = node.serf();
         this.expectedMembers = expectedMembers;
-        this.cluster = new GossipEndpoint(serf);
+        this.cluster = new GossipEndpoint(serf, avoided);
     }
 
     /** The state with the last answers of the members. Does not wait for new ones. */

@@ -59,6 +59,17 @@ public record SelfReport(boolean unhealthy, boolean failing, int warmth, int wei
                 isTrue(metadata.get(HINTED_ONLY)));
     }
 
+    /**
+     * Reads only {@link #hintedOnly}.
+     *
+     * @param instance an instance of any registry
+     * @return whether it takes only calls whose hint asks for it
+     */
+    public static boolean isHintedOnly(ServiceInstance instance) {
+        Map<String, String> metadata = instance.getMetadata();
+        return metadata != null && isTrue(metadata.get(HINTED_ONLY));
+    }
+
     private static boolean isTrue(@Nullable String value) {
         return value != null && Boolean.parseBoolean(value.strip());
     }

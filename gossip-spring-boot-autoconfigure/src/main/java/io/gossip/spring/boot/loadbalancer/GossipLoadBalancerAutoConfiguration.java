@@ -10,7 +10,8 @@ import io.gossip.spring.boot.discovery.PreferredInstances;
 import io.gossip.spring.boot.internal.SpringTests;
 import io.gossip.spring.boot.loadbalancer.internal.ConnectionTests;
 import io.gossip.spring.boot.loadbalancer.internal.Connectivity;
-import io.gossip.spring.boot.loadbalancer.internal.Ranking;
+import io.gossip.spring.boot.loadbalancer.internal.BalancedServices;
+import io.micrometer.core.instrument.binder.MeterBinder;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
@@ -57,10 +58,8 @@ public final class GossipLoadBalancerAutoConfiguration {
     }
 
     @Bean
-    Ranking gossipRanking(Connectivity connectivity, GossipProperties properties) {
-        return new Ranking(
-                connectivity::isRefusing,
-                properties.loadbalancer().avoidSuspected() ? PreferredInstances::isSuspected : instance -> false);
+    BalancedServices gossipBalancedServices(GossipProperties properties, Connectivity connectivity, CatalogView members) {
+        return new BalancedServices(properties.loadbalancer(), connectivity, members::instances, System::nanoTime);
     }
 
     /** Spring Cloud calls this bean after each balanced call. */
@@ -68,6 +67,16 @@ public final class GossipLoadBalancerAutoConfiguration {
     @ConditionalOnSetting("gossip.loadbalancer.learn-from-calls")
     CallOutcomes gossipCallOutcomes(Connectivity connectivity, Serf serf, CatalogView members) {
         return new CallOutcomes(connectivity, members::instances, serf::probeNow);
+    }
+
+    @Configuration(proxyBeanMethods = false)
+    @ConditionalOnClass(MeterBinder.class)
+    static class Meters {
+
+        @Bean
+        LoadBalancerMeters gossipLoadBalancerMeters(BalancedServices services) {
+            return new LoadBalancerMeters(services);
+        }
     }
 
     /** Only if Spring's cache abstraction is on the class path; the load balancer does not require it. */

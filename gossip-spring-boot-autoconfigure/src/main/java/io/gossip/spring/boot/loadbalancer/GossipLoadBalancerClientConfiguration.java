@@ -1,7 +1,12 @@
 package io.gossip.spring.boot.loadbalancer;
 
 import io.gossip.spring.boot.discovery.Registries;
-import io.gossip.spring.boot.loadbalancer.internal.Ranking;
+import io.gossip.spring.boot.loadbalancer.internal.BalancedService;
+import io.gossip.spring.boot.loadbalancer.internal.BalancedServices;
+import io.gossip.spring.boot.ConditionalOnSetting;
+import java.util.Objects;
+import org.springframework.context.annotation.Bean;
+import org.springframework.cloud.loadbalancer.config.LoadBalancerZoneConfig;
 import org.springframework.beans.factory.BeanFactoryUtils;
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.annotation.AnnotatedBeanDefinition;
@@ -34,18 +39,25 @@ import org.springframework.core.type.AnnotationMetadata;
 @Import(GossipLoadBalancerClientConfiguration.AfterAllOthers.class)
 public class GossipLoadBalancerClientConfiguration {
 
-    static ServiceInstanceListSupplier supplier(ConfigurableApplicationContext context, Ranking ranking) {
-        Environment environment = context.getEnvironment();
-        Registries registries = Registries.of(context);
-        // Each filter selects from the result of the previous one. A hint is an explicit request, a zone only a
-        // preference.
-        return ServiceInstanceListSupplier.builder()
-                .withBase(new GossipServiceInstanceListSupplier(
-                        LoadBalancerClientFactory.getName(environment), registries))
-                .withHints()
-                .with((child, hinted) -> new PreferredInstanceListSupplier(hinted, ranking))
-                .withZonePreference()
-                .build(context);
+    @Bean
+    static BalancedService gossipBalancedService(BalancedServices services, Environment environment) {
+        return services.of(Objects.requireNonNull(LoadBalancerClientFactory.getName(environment)));
+    }
+
+    /** Spring Cloud calls this bean before and after each balanced call. */
+    @Bean
+    @ConditionalOnSetting("gossip.loadbalancer.learn-from-calls")
+    static CallResults gossipCallResults(BalancedService service) {
+        return new CallResults(service);
+    }
+
+    /** Each supplier selects from the result of the previous one. A hint is a request, a zone only a preference. */
+    static ServiceInstanceListSupplier supplier(ConfigurableApplicationContext context, BalancedService service) {
+        LoadBalancerClientFactory factory = context.getBean(LoadBalancerClientFactory.class);
+        ServiceInstanceListSupplier all = new GossipServiceInstanceListSupplier(service.name(), Registries.of(context));
+        ServiceInstanceListSupplier hinted = new HintedInstanceListSupplier(all, factory);
+        ServiceInstanceListSupplier preferred = new PreferredInstanceListSupplier(hinted, service);
+        return new ZonedInstanceListSupplier(preferred, context.getBean(LoadBalancerZoneConfig.class), factory);
     }
 
     /** Public for the same reason as the outer class. */

@@ -1,5 +1,6 @@
 package io.gossip.spring.boot.loadbalancer;
 
+import io.gossip.spring.boot.internal.ReportsChangedEvent;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.cache.Cache;
 import org.springframework.cloud.client.discovery.event.HeartbeatEvent;
@@ -23,9 +24,9 @@ final class LoadBalancerCacheEviction {
         this.beanFactory = beanFactory;
     }
 
-    @EventListener
+    @EventListener({HeartbeatEvent.class, ReportsChangedEvent.class})
     @Order(Ordered.HIGHEST_PRECEDENCE)
-    void servicesChanged(HeartbeatEvent event) {
+    void servicesChanged() {
         LoadBalancerCacheManager manager =
                 beanFactory.getBeanProvider(LoadBalancerCacheManager.class).getIfAvailable();
         Cache cache = manager != null

@@ -1,5 +1,6 @@
 package io.gossip.spring.boot.loadbalancer;
 
+import io.gossip.spring.boot.loadbalancer.internal.BalancedService;
 import io.gossip.spring.boot.loadbalancer.internal.Ranking;
 import java.util.List;
 import org.springframework.cloud.client.ServiceInstance;
@@ -9,14 +10,16 @@ import org.springframework.cloud.loadbalancer.core.ServiceInstanceListSupplier;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.SynchronousSink;
 
-/** Leaves out instances that have probably failed while enough others remain. */
+/** Leaves out instances that have probably failed or are unhealthy, while enough others remain. */
 public final class PreferredInstanceListSupplier extends DelegatingServiceInstanceListSupplier {
 
-    private final Ranking ranking;
+    private final BalancedService service;
+    private final ListCache<List<ServiceInstance>> best;
 
-    PreferredInstanceListSupplier(ServiceInstanceListSupplier delegate, Ranking ranking) {
+    PreferredInstanceListSupplier(ServiceInstanceListSupplier delegate, BalancedService service) {
         super(delegate);
-        this.ranking = ranking;
+        this.service = service;
+        this.best = new ListCache<>(service.rankingOfSuppliers()::best);
     }
 
     /**
@@ -26,7 +29,7 @@ public final class PreferredInstanceListSupplier extends DelegatingServiceInstan
      * @return true if other instances are preferred to it
      */
     public boolean avoids(ServiceInstance instance) {
-        return ranking.avoids(instance);
+        return service.ranking().avoids(instance);
     }
 
     @Override
@@ -42,6 +45,6 @@ public final class PreferredInstanceListSupplier extends DelegatingServiceInstan
 
     private void select(List<ServiceInstance> all, SynchronousSink<List<ServiceInstance>> result) {
         Ranking ofCall = Ranking.in(result.contextView());
-        result.next((ofCall != null ? ofCall : ranking).best(all));
+        result.next(ofCall != null ? ofCall.best(all) : best.of(all, service.version()));
     }
 }

@@ -9,7 +9,7 @@ export const REASONS = { silent: "no answer", refused: "its host refuses connect
 const COMPARE_CERTIFICATES = "Compare gossip.ssl.bundle: all nodes need a valid certificate from an authority that the others trust.";
 
 /* Returns {level, title, cause, advice} for each problem, the most important one first. */
-export function findings({ now, self, members, present, history, views, expectedMembers, certificate }) {
+export function findings({ now, self, members, present, history, views, expectedMembers, certificate, avoided }) {
   const found = [];
   const add = (level, title, cause, advice) => found.push({ level, title, cause, advice });
 
@@ -74,6 +74,12 @@ export function findings({ now, self, members, present, history, views, expected
   }
   const suspected = present.filter(member => member.suspected);
   if (suspected.length > 0) add("warn", sentence(suspected, "does", "do") + " not answer, and may have failed");
+
+  for (const { service, address, reason, explanation, since } of (avoided ?? []).filter(({ reason }) => reason !== "suspected").slice(0, 10)) {
+    add("warn", "Calls avoid the instance " + address + " of " + service + ": " + explanation,
+      "This began " + ago(now - Date.parse(since)) + ". The instance gets its share again when it has recovered.",
+      reason === "unhealthy" ? "Look at its endpoint health." : "Look at its log, and at what it depends on.");
+  }
 
   const differing = views.filter(view => view.answered && !view.agrees);
   if (lasts("disagreement", differing.length > 0)) {

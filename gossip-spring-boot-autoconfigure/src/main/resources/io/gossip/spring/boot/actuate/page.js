@@ -39,7 +39,7 @@ async function ask() {
 
 /* Any field may be missing. Adds the instances, zone and host of each member, and how it sees the cluster. */
 function complete({ time, cluster = {}, views = [], roundTrips, news, expectedMembers, certificate }) {
-  const { self = {}, members = [], services = {}, history = [] } = cluster;
+  const { self = {}, members = [], services = {}, history = [], avoided = [] } = cluster;
   const viewOf = new Map(views.map(view => [view.member, view])), instancesOf = new Map(members.map(member => [member.name, []]));
   for (const [service, list] of Object.entries(services)) {
     for (const instance of list) instancesOf.get(instance.member)?.push({ ...instance, service });
@@ -54,7 +54,7 @@ function complete({ time, cluster = {}, views = [], roundTrips, news, expectedMe
   const present = members.filter(isPresent);
   const others = present.filter(member => member.name !== self.name && member.view).map(member => member.view);
   const agreeing = others.filter(view => view.agrees).length + 1, now = time ? Date.parse(time) : Date.now();
-  return { now, self, members, present, history, views: others, agreeing, roundTrips, news, expectedMembers, certificate };
+  return { now, self, members, present, history, views: others, agreeing, roundTrips, news, expectedMembers, certificate, avoided };
 }
 
 function show() {

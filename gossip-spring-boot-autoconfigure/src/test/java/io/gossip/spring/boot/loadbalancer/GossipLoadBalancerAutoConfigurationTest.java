@@ -18,7 +18,13 @@ import io.gossip.spring.boot.discovery.GossipDiscoveryEventsAutoConfiguration;
 import io.gossip.spring.boot.discovery.PreferredInstances;
 import io.gossip.spring.boot.discovery.Registries;
 import io.gossip.spring.boot.discovery.UnionDiscoveryClient;
-import io.gossip.spring.boot.loadbalancer.internal.Ranking;
+import io.gossip.spring.boot.loadbalancer.internal.FakeHosts;
+import io.gossip.spring.boot.loadbalancer.internal.BalancedServices;
+import io.gossip.spring.boot.internal.SelfReport;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import io.gossip.spring.boot.actuate.GossipEndpoint;
+import io.gossip.spring.boot.actuate.GossipEndpointAutoConfiguration;
+import org.springframework.cloud.client.loadbalancer.DefaultRequestContext;
 import java.net.ConnectException;
 import java.util.List;
 import java.util.Map;
@@ -109,7 +115,7 @@ class GossipLoadBalancerAutoConfigurationTest {
             ServiceInstance refusing = choose(context);
 
             refuse(context, refusing);
-            await().until(() -> context.getBean(Ranking.class).avoids(refusing));
+            await().until(() -> context.getBean(BalancedServices.class).of("billing").ranking().avoids(refusing));
             for (int i = 0; i < 4; i++) {
                 assertThat(choose(context)).isNotNull().isNotEqualTo(refusing);
             }
@@ -130,7 +136,7 @@ class GossipLoadBalancerAutoConfigurationTest {
                 .instances("billing")
                 .get(0);
         runner.withPropertyValues("gossip.loadbalancer.avoid-suspected=" + avoids)
-                .run(context -> assertThat(context.getBean(Ranking.class).avoids(suspected))
+                .run(context -> assertThat(context.getBean(BalancedServices.class).of("billing").ranking().avoids(suspected))
                         .isEqualTo(avoids));
     }
 
@@ -144,7 +150,7 @@ class GossipLoadBalancerAutoConfigurationTest {
 
         assertThat(new PreferredInstanceListSupplier(
                                 new GossipServiceInstanceListSupplier("billing", registries),
-                                new Ranking(instance -> false, PreferredInstances::isSuspected))
+                                new FakeHosts().service(new FakeHosts().connectivity(true), false, List::of))
                         .get()
                         .blockFirst())
                 .extracting(ServiceInstance::getPort)
@@ -297,6 +303,50 @@ class GossipLoadBalancerAutoConfigurationTest {
     void isAbsentWithoutDiscovery() {
         runner.withPropertyValues("spring.cloud.discovery.enabled=false")
                 .run(context -> assertThat(context).doesNotHaveBean(GossipLoadBalancerAutoConfiguration.class));
+    }
+
+    @Test
+    void showsAnUnhealthyInstanceOnTheEndpointAndInTheMeters() {
+        runner.withConfiguration(AutoConfigurations.of(GossipEndpointAutoConfiguration.class))
+                .withPropertyValues("management.endpoints.web.exposure.include=gossip")
+                .run(context -> {
+                    SimpleMeterRegistry meters = new SimpleMeterRegistry();
+                    context.getBean(LoadBalancerMeters.class).bindTo(meters);
+                    offer(context, with(1, Map.of()), with(2, Map.of(SelfReport.UNHEALTHY, "true")));
+                    await().until(() -> choose(context) != null);
+
+                    assertThat(List.of(port(choose(context)), port(choose(context)))).containsOnly(1);
+                    assertThat(context.getBean(GossipEndpoint.class).cluster().avoided())
+                            .singleElement()
+                            .returns("unhealthy", GossipEndpoint.AvoidedDescriptor::reason)
+                            .matches(avoided -> avoided.address().endsWith(":2"));
+                    assertThat(meters.get("gossip.loadbalancer.avoided")
+                                    .tags("target", "billing", "reason", "unhealthy")
+                                    .gauge()
+                                    .value())
+                            .isEqualTo(1);
+                });
+    }
+
+    @Test
+    void offersACanaryOnlyToCallsThatAskForIt() {
+        runner.run(context -> {
+            offer(context, with(1, Map.of()), with(2, Map.of(SelfReport.HINTED_ONLY, "true", "hint", "new")));
+            await().until(() -> choose(context) != null);
+
+            assertThat(offeredFor(context, "default")).containsExactly(1);
+            assertThat(offeredFor(context, "new")).containsExactly(2);
+        });
+    }
+
+    private static List<Integer> offeredFor(ApplicationContext context, String hint) {
+        return supplier(context).get(new DefaultRequest<>(new DefaultRequestContext(null, hint))).blockFirst().stream()
+                .map(ServiceInstance::getPort)
+                .toList();
+    }
+
+    private static ServiceRegistration with(int port, Map<String, String> metadata) {
+        return new ServiceRegistration("billing", port, false, null, metadata);
     }
 
     private static void offer(ApplicationContext context, int port) throws Exception {

@@ -21,4 +21,9 @@ public record Address(String host, int port) {
         int port = instance.getPort();
         return new Address(String.valueOf(instance.getHost()), port >= 0 ? port : instance.isSecure() ? 443 : 80);
     }
+
+    @Override
+    public String toString() {
+        return host + ":" + port;
+    }
 }

@@ -74,6 +74,11 @@ public final class Connectivity {
                         || (instance instanceof GossipServiceInstance ours && processes.isGone(ours.member())));
     }
 
+    /** Grows whenever {@link #isRefusing} may change for an instance. */
+    long version() {
+        return refused.version() + processes.version();
+    }
+
     /**
      * Whether there is a doubt that an instance accepts connections, and a test can remove it.
      *

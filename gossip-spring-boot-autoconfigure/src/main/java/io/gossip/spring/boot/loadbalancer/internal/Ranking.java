@@ -14,16 +14,22 @@ import reactor.util.context.ContextView;
  * remain:
  *
  * <ol>
+ *   <li>those that take only calls that ask for them, unless this one does,
  *   <li>those that the call has been sent to,
  *   <li>those that refuse connections or whose process has ended,
- *   <li>those that the cluster suspects. This is the weakest evidence, so a first attempt uses them if they are the
- *       {@linkplain PreferredInstances majority}.
+ *   <li>those that the cluster suspects. This is weak evidence, so a first attempt uses them if they are the
+ *       {@linkplain PreferredInstances majority},
+ *   <li>those that are alive but unwell.
  * </ol>
  */
 public final class Ranking {
 
+    private static final Predicate<ServiceInstance> NONE = any -> false;
+
+    private final Predicate<ServiceInstance> barred;
     private final Predicate<ServiceInstance> refusing;
     private final Predicate<ServiceInstance> suspected;
+    private final Predicate<ServiceInstance> unwell;
     private final Set<Address> tried;
 
     /**
@@ -33,13 +39,29 @@ public final class Ranking {
      * @param suspected matches instances that the cluster suspects
      */
     public Ranking(Predicate<ServiceInstance> refusing, Predicate<ServiceInstance> suspected) {
-        this(refusing, suspected, Set.of());
+        this(NONE, Set.of(), refusing, suspected, NONE);
     }
 
-    private Ranking(Predicate<ServiceInstance> refusing, Predicate<ServiceInstance> suspected, Set<Address> tried) {
+    private Ranking(Predicate<ServiceInstance> barred, Set<Address> tried, Predicate<ServiceInstance> refusing, Predicate<ServiceInstance> suspected, Predicate<ServiceInstance> unwell) {
+ this.barred = barred;
         this.refusing = refusing;
         this.suspected = suspected;
         this.tried = tried;
+        this.unwell = unwell;
+    }
+
+    Ranking withUnwell(Predicate<ServiceInstance> unwell) {
+        return new Ranking(barred, tried, refusing, suspected, unwell);
+    }
+
+    /**
+     * The ranking for one call.
+     *
+     * @param barred matches instances that take only calls that ask for them, which this one does not
+     * @return an immutable ranking
+     */
+    public Ranking barring(Predicate<ServiceInstance> barred) {
+        return new Ranking(barred, tried, refusing, suspected, unwell);
     }
 
     /**
@@ -49,7 +71,7 @@ public final class Ranking {
      * @return an immutable ranking
      */
     public Ranking after(Set<Address> tried) {
-        return tried.isEmpty() ? this : new Ranking(refusing, suspected, Set.copyOf(tried));
+        return tried.isEmpty() ? this : new Ranking(barred, Set.copyOf(tried), refusing, suspected, unwell);
     }
 
     /**
@@ -59,9 +81,12 @@ public final class Ranking {
      * @return empty only if {@code all} is
      */
     public List<ServiceInstance> best(List<ServiceInstance> all) {
-        return tried.isEmpty()
-                ? PreferredInstances.of(without(refusing, all), suspected)
-                : without(suspected, without(refusing, without(this::hasTried, all)));
+        return without(unwell, alive(all));
+    }
+
+    private List<ServiceInstance> alive(List<ServiceInstance> all) {
+        List<ServiceInstance> reachable = without(refusing, without(this::hasTried, without(barred, all)));
+        return tried.isEmpty() ? PreferredInstances.of(reachable, suspected) : without(suspected, reachable);
     }
 
     /**
@@ -71,18 +96,24 @@ public final class Ranking {
      * @return false if no other instance can be better
      */
     public boolean avoids(ServiceInstance instance) {
-        return refusing.test(instance) || hasTried(instance) || suspected.test(instance);
+        return rulesOut(instance) || suspected.test(instance) || unwell.test(instance);
     }
 
     /**
-     * Whether to look for a better instance than the one that the application's load balancer has chosen. A suspicion
-     * is not enough on the first attempt: the instance may be alive and hold the caller's session.
+     * Whether an instance passes when it is its turn, apart from being unwell. On the first attempt a suspicion counts
+     * only if enough other instances are offered: the instance may be alive and hold the caller's session.
      *
-     * @param chosen the choice of the load balancer
-     * @return false if the choice stands
+     * @param instance the instance whose turn it is
+     * @param offered the instances that the suppliers offer for the call
+     * @return true to look for a better one
      */
-    public boolean overrules(ServiceInstance chosen) {
-        return tried.isEmpty() ? refusing.test(chosen) : avoids(chosen);
+    public boolean overrules(ServiceInstance instance, List<ServiceInstance> offered) {
+        return rulesOut(instance)
+                || (suspected.test(instance) && !(tried.isEmpty() && alive(offered).contains(instance)));
+    }
+
+    private boolean rulesOut(ServiceInstance instance) {
+        return barred.test(instance) || hasTried(instance) || refusing.test(instance);
     }
 
     /**

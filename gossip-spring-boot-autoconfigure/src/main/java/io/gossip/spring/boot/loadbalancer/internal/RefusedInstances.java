@@ -33,6 +33,7 @@ final class RefusedInstances {
 
     private final LongSupplier nanoTime;
     private volatile List<Refused> all = List.of();
+    private volatile long changes;
 
     RefusedInstances(LongSupplier nanoTime) {
         this.nanoTime = nanoTime;
@@ -41,6 +42,16 @@ final class RefusedInstances {
     boolean isAvoided(ServiceInstance instance) {
         Refused known = find(instance);
         return known != null && isAvoided(known);
+    }
+
+    /** Grows with every change, and whenever the time of an entry is over. */
+    long version() {
+        long version = changes * (MOST + 1);
+        List<Refused> now = all;
+        for (int i = 0; i < now.size(); i++) {
+            version += isAvoided(now.get(i)) ? 0 : 1;
+        }
+        return version;
     }
 
     /** Ignores refusals while the instance is avoided already: they belong to calls that began earlier. */
@@ -57,16 +68,22 @@ final class RefusedInstances {
             next.remove(0);
         }
         next.add(new Refused(Address.of(instance), nanos, nanoTime.getAsLong() + nanos));
-        all = List.copyOf(next);
+        replace(List.copyOf(next));
     }
 
     /** Removes an instance because it has responded. */
     void remove(ServiceInstance instance) {
         if (find(instance) != null) {
             synchronized (this) {
-                all = all.stream().filter(refused -> !refused.is(instance)).toList();
+                replace(all.stream().filter(refused -> !refused.is(instance)).toList());
             }
         }
+    }
+
+    @SuppressWarnings("NonAtomicVolatileUpdate") // only under the lock
+    private void replace(List<Refused> next) {
+        all = next;
+        changes++;
     }
 
     private boolean isAvoided(Refused known) {

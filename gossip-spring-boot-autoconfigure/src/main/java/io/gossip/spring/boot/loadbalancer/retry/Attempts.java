@@ -26,6 +26,7 @@ final class Attempts {
     private @Nullable ServiceInstance last;
     private Mono<Boolean> hasUntried = Mono.just(false);
     private int count;
+    private boolean repeated;
 
     /** @param method the HTTP method of the call */
     Attempts(String method) {
@@ -33,8 +34,12 @@ final class Attempts {
     }
 
     private Attempts(String method, boolean mayChangeThread) {
-        this.idempotent = IDEMPOTENT.contains(method);
+        this.idempotent = isIdempotent(method);
         this.mayChangeThread = mayChangeThread;
+    }
+
+    static boolean isIdempotent(String method) {
+        return IDEMPOTENT.contains(method);
     }
 
     /** For the WebFlux gateway, whose filters find all that belongs to a call in its exchange. */
@@ -55,9 +60,19 @@ final class Attempts {
      */
     void add(ServiceInstance instance, Mono<Boolean> hasUntried) {
         count++;
+        repeated = false;
         last = instance;
         tried.add(Address.of(instance));
         this.hasUntried = hasUntried;
+    }
+
+    /** Notes that the next attempt is made by {@link RefusedCalls}, and not by a retry of the application. */
+    void repeat() {
+        repeated = true;
+    }
+
+    boolean isRepeated() {
+        return repeated;
     }
 
     Set<Address> tried() {

@@ -2,7 +2,14 @@ package io.gossip.spring.boot.loadbalancer.retry;
 
 import io.gossip.spring.boot.loadbalancer.internal.Connectivity;
 import io.gossip.spring.boot.loadbalancer.internal.Ranking;
+import io.gossip.spring.boot.loadbalancer.internal.BalancedService;
+import io.gossip.spring.boot.loadbalancer.internal.Hints;
 import java.lang.reflect.Field;
+import java.lang.reflect.InaccessibleObjectException;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.IntSupplier;
+import org.springframework.cloud.loadbalancer.support.LoadBalancerClientFactory;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -20,7 +27,7 @@ import org.springframework.cloud.loadbalancer.core.ServiceInstanceListSupplier;
 import reactor.core.publisher.Mono;
 
 /**
- * Puts a {@link RankingLoadBalancer} around Spring Cloud's own load balancers. One of the application is left alone,
+ * Puts a {@link RankingLoadBalancer} in place of Spring Cloud's own load balancers. One of the application is left alone,
  * because it may have to choose a certain instance, such as the owner of a shard.
  */
 @SuppressWarnings("rawtypes") // as Spring Cloud declares Request
@@ -40,16 +47,16 @@ final class BalancerWrapper implements BeanPostProcessor {
         if (bean.getClass() != RoundRobinLoadBalancer.class && bean.getClass() != RandomLoadBalancer.class) {
             return bean;
         }
-        Supplier<ServiceInstanceListSupplier> chain = chainOf(bean);
-        if (chain == null) {
+        RankingLoadBalancer ranking;
+        try {
+            ranking = replace(bean);
+        } catch (ReflectiveOperationException | ClassCastException | InaccessibleObjectException e) {
+            log.warn(
+                    "Calls do not avoid sick instances, and refused ones are not sent to another instance, with this"
+                            + " version of Spring Cloud: {}",
+                    e.toString());
             return bean;
         }
-        RankingLoadBalancer ranking = new RankingLoadBalancer(
-                (ReactorServiceInstanceLoadBalancer) bean,
-                new SupplierChain(chain),
-                beans.getBean(Ranking.class),
-                beans.getBean(Connectivity.class),
-                beans.getBean(RefusedCalls.class));
         ObjectProvider<ServiceInstanceListSupplier> unused = beans.getBeanProvider(ServiceInstanceListSupplier.class);
         if (bean instanceof RandomLoadBalancer) {
             return new RandomLoadBalancer(unused, name) {
@@ -67,18 +74,26 @@ final class BalancerWrapper implements BeanPostProcessor {
         };
     }
 
-    /** Reads a private field: the application may have given the balancer a narrower chain than that of the context. */
+    /** Reads private fields: the application may have given the balancer a narrower chain, or a first position. */
     @SuppressWarnings("unchecked")
-    private static @Nullable Supplier<ServiceInstanceListSupplier> chainOf(Object balancer) {
-        try {
-            Field field = balancer.getClass().getDeclaredField("serviceInstanceListSingletonSupplier");
-            field.setAccessible(true);
-            return (Supplier<ServiceInstanceListSupplier>) field.get(balancer);
-        } catch (ReflectiveOperationException | RuntimeException e) {
-            log.warn(
-                    "Refused calls are not sent to another instance with this version of Spring Cloud: {}",
-                    e.toString());
-            return null;
-        }
+    private RankingLoadBalancer replace(Object balancer) throws ReflectiveOperationException {
+        var chain = (Supplier<ServiceInstanceListSupplier>) field(balancer, "serviceInstanceListSingletonSupplier");
+        IntSupplier counter = balancer instanceof RoundRobinLoadBalancer
+                ? ((AtomicInteger) field(balancer, "position"))::incrementAndGet
+                : () -> ThreadLocalRandom.current().nextInt();
+        BalancedService service = beans.getBean(BalancedService.class);
+        return new RankingLoadBalancer(
+                service,
+                counter,
+                new SupplierChain(chain),
+                new Hints(beans.getBean(LoadBalancerClientFactory.class).getProperties(service.name())),
+                beans.getBean(Connectivity.class),
+                beans.getBeanProvider(RefusedCalls.class).getIfAvailable());
+    }
+
+    private static Object field(Object balancer, String name) throws ReflectiveOperationException {
+        Field field = balancer.getClass().getDeclaredField(name);
+        field.setAccessible(true);
+        return field.get(balancer);
     }
 }

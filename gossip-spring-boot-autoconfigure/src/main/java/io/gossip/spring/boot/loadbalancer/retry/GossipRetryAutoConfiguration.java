@@ -30,26 +30,29 @@ import org.springframework.web.client.RestTemplate;
 import org.springframework.web.reactive.function.client.WebClient;
 
 /**
- * Sends a call to another instance if the chosen one refuses connections. An idempotent call is repeated there. Any
+ * Lets each call go to the best instance, and to another one if that refuses connections. An idempotent call is repeated there. Any
  * other call is sent only once, so its instance is tested first if there is a doubt. Other failures are left to the
  * retry that the application has configured.
  */
 @AutoConfiguration(after = GossipLoadBalancerAutoConfiguration.class, before = LoadBalancerAutoConfiguration.class)
 @ConditionalOnClass(LoadBalancerClientFactory.class)
 @ConditionalOnBean(Connectivity.class)
-@ConditionalOnSetting("gossip.loadbalancer.retry-refused")
 @LoadBalancerClients(defaultConfiguration = RetryClientConfiguration.class)
 @RegisterReflection(
         classes = {DelegatingServiceInstanceListSupplier.class, RoundRobinLoadBalancer.class, RandomLoadBalancer.class},
         memberCategories = MemberCategory.ACCESS_DECLARED_FIELDS)
 public final class GossipRetryAutoConfiguration {
 
+    private static final String RETRY_REFUSED = "gossip.loadbalancer.retry-refused";
+
     @Bean
+    @ConditionalOnSetting(RETRY_REFUSED)
     RefusedCalls gossipRefusedCalls(Connectivity connectivity) {
         return new RefusedCalls(connectivity);
     }
 
     @Configuration(proxyBeanMethods = false)
+    @ConditionalOnSetting(RETRY_REFUSED)
     @ConditionalOnClass(ClientHttpRequestInterceptor.class)
     static class RestClients {
 
@@ -69,6 +72,7 @@ public final class GossipRetryAutoConfiguration {
     }
 
     @Configuration(proxyBeanMethods = false)
+    @ConditionalOnSetting(RETRY_REFUSED)
     @ConditionalOnClass(WebClient.class)
     static class WebClients {
 
@@ -80,6 +84,7 @@ public final class GossipRetryAutoConfiguration {
     }
 
     @Configuration(proxyBeanMethods = false)
+    @ConditionalOnSetting(RETRY_REFUSED)
     @ConditionalOnClass({Capability.class, FeignBlockingLoadBalancerClient.class})
     static class FeignClients {
 
@@ -90,6 +95,7 @@ public final class GossipRetryAutoConfiguration {
     }
 
     @Configuration(proxyBeanMethods = false)
+    @ConditionalOnSetting(RETRY_REFUSED)
     @ConditionalOnClass(ReactiveLoadBalancerClientFilter.class)
     static class WebFluxGateway {
 
@@ -100,6 +106,7 @@ public final class GossipRetryAutoConfiguration {
     }
 
     @Configuration(proxyBeanMethods = false)
+    @ConditionalOnSetting(RETRY_REFUSED)
     @ConditionalOnClass(HandlerFunctionDefinition.class)
     static class WebMvcGateway {
 

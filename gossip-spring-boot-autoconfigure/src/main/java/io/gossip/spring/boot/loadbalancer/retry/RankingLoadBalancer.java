@@ -7,6 +7,18 @@ import io.gossip.spring.boot.loadbalancer.internal.Address;
 import io.gossip.spring.boot.loadbalancer.internal.ConnectionTests.Result;
 import io.gossip.spring.boot.loadbalancer.internal.Connectivity;
 import io.gossip.spring.boot.loadbalancer.internal.Ranking;
+import io.gossip.spring.boot.loadbalancer.internal.BalancedService;
+import io.gossip.spring.boot.loadbalancer.internal.Hints;
+import io.gossip.spring.boot.loadbalancer.internal.Turns;
+import io.gossip.runtime.Printable;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.IntSupplier;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.cloud.client.loadbalancer.EmptyResponse;
+import org.springframework.cloud.loadbalancer.core.RoundRobinLoadBalancer;
+import org.springframework.util.function.SingletonSupplier;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -23,11 +35,12 @@ import org.springframework.http.HttpHeaders;
 import reactor.core.publisher.Mono;
 
 /**
- * Lets the service's load balancer choose, and replaces its choice in two cases:
+ * Gives the instances their {@link Turns}, in place of one of Spring Cloud's load balancers. An instance passes if:
  *
  * <ol>
- *   <li>The {@link Ranking} overrules it, for instance because the call has been sent there already.
- *   <li>The call might not be repeatable, the instance is not known to accept connections, and a test shows that it
+ *   <li>the {@link Ranking} overrules it, for instance because the call has been sent there already,
+ *   <li>it is unwell, and the call is not its trial,
+ *   <li>the call might not be repeatable, the instance is not known to accept connections, and a test shows that it
  *       refuses them while another instance does not. No client has seen the call by then, so nothing was sent.
  * </ol>
  */
@@ -40,78 +53,102 @@ final class RankingLoadBalancer implements ReactorServiceInstanceLoadBalancer {
     /** How many refusing instances one call tests. */
     private static final int MOST_TESTS = 16;
 
-    private final ReactorServiceInstanceLoadBalancer balancer;
-    private final SupplierChain suppliers;
-    private final Ranking ranking;
-    private final Connectivity connectivity;
-    private final RefusedCalls calls;
+    /** Operators know this warning from the load balancer that this one replaces. */
+    private static final Logger log = LoggerFactory.getLogger(RoundRobinLoadBalancer.class);
 
+    private final BalancedService service;
+    private final SupplierChain suppliers;
+    private final Hints hints;
+    private final Connectivity connectivity;
+    private final @Nullable RefusedCalls calls;
+    private final Supplier<Turns<ServiceInstance>> turns;
+
+    /** For calls that none of the offered instances takes. A shared counter would favour some instances. */
+    private final Supplier<Turns<ServiceInstance>> spareTurns;
+
+    /**
+     * @param counter returns the number of the next turn
+     * @param calls null if refused calls are left to fail
+     */
     RankingLoadBalancer(
-            ReactorServiceInstanceLoadBalancer balancer,
+            BalancedService service,
+            IntSupplier counter,
             SupplierChain suppliers,
-            Ranking ranking,
+            Hints hints,
             Connectivity connectivity,
-            RefusedCalls calls) {
-        this.balancer = balancer;
+            @Nullable RefusedCalls calls) {
+        this.service = service;
         this.suppliers = suppliers;
-        this.ranking = ranking;
+        this.hints = hints;
         this.connectivity = connectivity;
         this.calls = calls;
+        this.turns = SingletonSupplier.of(() -> service.turns(counter, suppliers.isWeighted()));
+        this.spareTurns =
+                SingletonSupplier.of(() -> service.turns(new AtomicInteger()::getAndIncrement, suppliers.isWeighted()));
     }
 
     @Override
     public Mono<Response<ServiceInstance>> choose(Request request) {
-        Attempts ofThread = calls.ofThread();
+        Attempts ofThread = calls == null ? null : calls.ofThread();
         return Mono.deferContextual(context -> {
             Attempts ofContext = RefusedCalls.of(context);
             Attempts attempts = ofContext != null ? ofContext : ofThread;
-            return balancer.choose(request).flatMap(response -> review(response, request, attempts));
+            return suppliers.offered(request).flatMap(offered -> choose(offered, request, attempts));
         });
     }
 
-    private Mono<Response<ServiceInstance>> review(
-            Response<ServiceInstance> response, Request request, @Nullable Attempts attempts) {
-        ServiceInstance chosen = response.getServer();
-        if (chosen == null) {
-            return Mono.just(response);
+    private Mono<Response<ServiceInstance>> choose(
+            List<ServiceInstance> offered, Request request, @Nullable Attempts attempts) {
+        if (offered.isEmpty()) {
+            log.warn("No servers available for service: {}", Printable.of(service.name()));
+            return Mono.just(new EmptyResponse());
         }
-        Set<Address> tried = attempts == null ? Set.of() : attempts.tried();
-        return ranked(chosen, request, ranking.after(tried))
-                .flatMap(instance -> needsTest(instance, request) && canWait(attempts)
-                        ? tested(instance, request, tried)
-                        : Mono.just(instance))
-                .map(instance -> {
-                    if (attempts != null) {
-                        attempts.add(
-                                instance,
-                                Mono.defer(
-                                        () -> untried(request, attempts.tried()).hasElement()));
-                    }
-                    if (instance == chosen) {
-                        return response;
-                    }
-                    suppliers.selected(instance);
-                    return new DefaultResponse(instance);
-                });
+        service.version();
+        Ranking ranking = ranking(request, attempts == null ? Set.of() : attempts.tried());
+        RequestData call = dataOf(request);
+        boolean idempotent = call == null || call.getHttpMethod() == null || Attempts.isIdempotent(call.getHttpMethod().name());
+        boolean hasSession = offered.size() == 1 && suppliers.isSticky();
+        ServiceInstance next = turns.get()
+                .next(offered, any -> !ranking.overrules(any, offered) && service.admits(any, idempotent, hasSession));
+        return next != null
+                ? respond(next, request, attempts)
+                : suppliers
+                        .best(offered, request, ranking)
+                        .flatMap(best -> respond(spareTurns.get().next(best), request, attempts));
     }
 
-    private Mono<ServiceInstance> ranked(ServiceInstance chosen, Request request, Ranking ofCall) {
-        if (!ofCall.overrules(chosen)) {
-            return Mono.just(chosen);
+    private Ranking ranking(Request request, Set<Address> tried) {
+        return service.ranking().after(tried).barring(instance -> hints.bars(instance, request));
+    }
+
+    private Mono<Response<ServiceInstance>> respond(
+            ServiceInstance chosen, Request request, @Nullable Attempts attempts) {
+        return calls != null && needsTest(chosen, request) && canWait(attempts)
+                ? tested(chosen, request, attempts == null ? Set.of() : attempts.tried())
+                        .map(instance -> response(instance, request, attempts))
+                : Mono.just(response(chosen, request, attempts));
+    }
+
+    private Response<ServiceInstance> response(ServiceInstance instance, Request request, @Nullable Attempts attempts) {
+        if (attempts != null) {
+            if (attempts.isRepeated()) {
+                service.countRepeatedCall();
+            }
+            attempts.add(instance, Mono.defer(() -> untried(request, attempts.tried()).hasElement()));
         }
-        Address address = Address.of(chosen);
-        return suppliers
-                .best(request, ofCall)
-                .map(best -> best.isEmpty() || best.stream().map(Address::of).anyMatch(address::equals)
-                        ? chosen
-                        : anyOf(best));
+        suppliers.selected(instance);
+        return new DefaultResponse(instance);
+    }
+
+    private static @Nullable RequestData dataOf(@Nullable Request request) {
+        return request != null && request.getContext() instanceof RequestDataContext context
+                ? context.getClientRequest()
+                : null;
     }
 
     /** The gateway accepts a WebSocket before it connects to the instance, and never reports that this has failed. */
     private boolean needsTest(ServiceInstance instance, @Nullable Request request) {
-        RequestData call = request != null && request.getContext() instanceof RequestDataContext context
-                ? context.getClientRequest()
-                : null;
+        RequestData call = dataOf(request);
         if (call == null || call.getHttpMethod() == null) {
             return false;
         }
@@ -151,16 +188,12 @@ final class RankingLoadBalancer implements ReactorServiceInstanceLoadBalancer {
 
     /** One of the best instances that have not been tried; empty if there is none. */
     private Mono<ServiceInstance> untried(Request request, Set<Address> tried) {
-        Ranking ofCall = ranking.after(tried);
+        Ranking ranking = ranking(request, tried);
         return suppliers
-                .best(request, ofCall)
-                .map(best -> best.stream().filter(not(ofCall::hasTried)).toList())
+                .offered(request)
+                .flatMap(offered -> suppliers.best(offered, request, ranking))
+                .map(best -> best.stream().filter(not(ranking::hasTried)).toList())
                 .filter(not(List::isEmpty))
-                .map(RankingLoadBalancer::anyOf);
-    }
-
-    /** Random, because a second turn of the round robin would favour some instances. */
-    private static ServiceInstance anyOf(List<ServiceInstance> instances) {
-        return instances.get(ThreadLocalRandom.current().nextInt(instances.size()));
+                .map(untried -> spareTurns.get().next(untried));
     }
 }

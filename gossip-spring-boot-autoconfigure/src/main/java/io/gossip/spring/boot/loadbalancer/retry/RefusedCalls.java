@@ -74,6 +74,8 @@ final class RefusedCalls {
         return CallFailure.of(failure) == CallFailure.REFUSED && bodyIsIntact.getAsBoolean()
                 ? attempts.lastIfRepeatable()
                         .flatMap(last -> await(connectivity.confirmRefusal(last)))
+                        .filter(refused -> refused)
+                        .doOnNext(refused -> attempts.repeat())
                         .defaultIfEmpty(false)
                         .onErrorReturn(false)
                 : Mono.just(false);

@@ -22,6 +22,7 @@ import org.springframework.cloud.loadbalancer.core.SelectedInstanceCallback;
 import org.springframework.cloud.loadbalancer.core.ServiceInstanceListSupplier;
 import org.springframework.cloud.loadbalancer.core.ZonePreferenceServiceInstanceListSupplier;
 import org.springframework.util.function.SingletonSupplier;
+import org.springframework.cloud.loadbalancer.core.WeightedServiceInstanceListSupplier;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
@@ -48,21 +49,41 @@ final class SupplierChain {
 
     private final SingletonSupplier<ServiceInstanceListSupplier> top;
     private final SingletonSupplier<ServiceInstanceListSupplier> rankable;
+    private final SingletonSupplier<Boolean> sticky;
 
     SupplierChain(Supplier<ServiceInstanceListSupplier> chain) {
         this.top = SingletonSupplier.of(chain);
         this.rankable = SingletonSupplier.of(this::withGates);
+        this.sticky = SingletonSupplier.of(() -> has(RequestBasedStickySessionServiceInstanceListSupplier.class));
     }
 
-    /** The instances that the chain allows for a request and that rank best. */
-    Mono<List<ServiceInstance>> best(Request request, Ranking ranking) {
-        return first(() -> top.obtain().get(request))
-                .map(ranking::best)
-                .flatMap(offered -> offered.stream().allMatch(ranking::avoids)
-                        ? ranking.applyTo(first(() -> rankable.obtain().get(request)))
-                                .onErrorReturn(List.of())
-                                .map(others -> better(offered, others, ranking))
-                        : Mono.just(offered));
+    /** The instances that the chain offers for a request. */
+    Mono<List<ServiceInstance>> offered(Request request) {
+        return top.obtain().get(request).next();
+    }
+
+    /** The instances that the chain allows for a request and that rank best; not empty if some were offered. */
+    Mono<List<ServiceInstance>> best(List<ServiceInstance> offered, Request request, Ranking ranking) {
+        List<ServiceInstance> best = ranking.best(offered);
+        return best.stream().allMatch(ranking::avoids)
+                ? ranking.applyTo(first(() -> rankable.obtain().get(request)))
+                        .onErrorReturn(List.of())
+                        .map(others -> better(best, others, ranking))
+                : Mono.just(best);
+    }
+
+    /** Whether the chain repeats each instance according to its weight. */
+    boolean isWeighted() {
+        return has(WeightedServiceInstanceListSupplier.class);
+    }
+
+    /** Whether the chain keeps a session with its instance. */
+    boolean isSticky() {
+        return sticky.obtain();
+    }
+
+    private boolean has(Class<?> link) {
+        return links().stream().anyMatch(link::isInstance);
     }
 
     /** False if the service is known to have a single instance. The source of another chain may be costly to ask. */
@@ -86,7 +107,9 @@ final class SupplierChain {
 
     private static List<ServiceInstance> better(
             List<ServiceInstance> offered, List<ServiceInstance> others, Ranking ranking) {
-        return ranking.best(Stream.concat(offered.stream(), others.stream()).toList());
+        List<ServiceInstance> best = ranking.best(Stream.concat(offered.stream(), others.stream()).toList());
+        // A preference gives way only to instances that are better.
+        return best.stream().anyMatch(offered::contains) ? offered : best;
     }
 
     private List<ServiceInstanceListSupplier> links() {
@@ -100,7 +123,7 @@ final class SupplierChain {
     /** Goes up the chain, puts a gate below each preference, and a bypass around each cache above one. */
     private ServiceInstanceListSupplier withGates() {
         List<ServiceInstanceListSupplier> links = links();
-        if (links.stream().anyMatch(PreferredInstanceListSupplier.class::isInstance)) {
+        if (has(PreferredInstanceListSupplier.class)) {
             return top.obtain();
         }
         ServiceInstanceListSupplier below = links.get(links.size() - 1);

@@ -9,6 +9,8 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Supplier;
+import io.gossip.spring.boot.GossipProperties.Loadbalancer;
 import java.util.concurrent.CompletableFuture;
 import org.springframework.cloud.client.ServiceInstance;
 
@@ -21,6 +23,7 @@ public final class FakeHosts implements ProcessWatch {
     public final Set<String> watched = new HashSet<>();
     public final Set<String> running = new HashSet<>();
     public final Set<String> killed = new HashSet<>();
+    private long version;
     private long nanos = Long.MAX_VALUE - 1; // System.nanoTime() may overflow
 
     /** An instance that the member "node-PORT" offers. */
@@ -29,12 +32,24 @@ public final class FakeHosts implements ProcessWatch {
                 "i" + port, "inventory", "127.0.0.1", port, false, metadata, "node-" + port));
     }
 
+    public static ServiceInstance suspected(int port) {
+        return new GossipServiceInstance(new io.gossip.discovery.ServiceInstance(
+                "i" + port, "inventory", "127.0.0.1", port, false, Map.of(), "node-" + port, true));
+    }
+
     public static ServiceInstance instance(int port) {
         return instance(port, Map.of());
     }
 
     public Connectivity connectivity(boolean avoids) {
         return new Connectivity(avoids, this, this::test, () -> nanos);
+    }
+
+    /** The service "inventory" with these members, and the default settings unless it uses weights. */
+    public BalancedService service(
+            Connectivity connectivity, boolean useWeights, Supplier<List<ServiceInstance>> members) {
+        return new BalancedService(
+                "inventory", new Loadbalancer(true, true, true, true, useWeights), connectivity, members, () -> nanos);
     }
 
     public void pass(Duration time) {
@@ -62,5 +77,11 @@ public final class FakeHosts implements ProcessWatch {
     @Override
     public boolean isGone(String member) {
         return killed.contains(member);
+    }
+
+    /** Always new, because tests change the set directly. */
+    @Override
+    public long version() {
+        return ++version;
     }
 }

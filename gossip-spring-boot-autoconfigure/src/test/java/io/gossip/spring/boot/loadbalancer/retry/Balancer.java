@@ -4,6 +4,9 @@ import io.gossip.spring.boot.loadbalancer.internal.Connectivity;
 import io.gossip.spring.boot.loadbalancer.internal.FakeHosts;
 import io.gossip.spring.boot.loadbalancer.internal.Ranking;
 import java.net.URI;
+import java.util.List;
+import io.gossip.spring.boot.loadbalancer.internal.BalancedService;
+import io.gossip.spring.boot.loadbalancer.internal.Hints;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
@@ -20,24 +23,27 @@ import org.springframework.http.HttpMethod;
 import org.springframework.util.LinkedMultiValueMap;
 import reactor.core.publisher.Mono;
 
-/** A ranking load balancer on fake hosts. The balancer that it wraps always chooses the first instance. */
+/** A ranking load balancer on fake hosts. The first turn is that of the first instance. */
 final class Balancer {
 
     final FakeHosts hosts = new FakeHosts();
-    final Set<Integer> suspected = new HashSet<>();
     final Connectivity connectivity = hosts.connectivity(true);
     final RefusedCalls calls = new RefusedCalls(connectivity);
     final HttpHeaders headers = new HttpHeaders();
     final LinkedMultiValueMap<String, String> cookies = new LinkedMultiValueMap<>();
+    final BalancedService service;
+    List<ServiceInstance> members = List.of();
     private final RankingLoadBalancer balancer;
+    private int turn;
 
     Balancer(ServiceInstanceListSupplier supplier) {
+        this(supplier, false);
+    }
+
+    Balancer(ServiceInstanceListSupplier supplier, boolean useWeights) {
+        service = hosts.service(connectivity, useWeights, () -> members);
         balancer = new RankingLoadBalancer(
-                request -> supplier.get(request).next().map(all -> new DefaultResponse(all.get(0))),
-                new SupplierChain(() -> supplier),
-                new Ranking(connectivity::isRefusing, instance -> suspected.contains(instance.getPort())),
-                connectivity,
-                calls);
+                service, () -> turn++, new SupplierChain(() -> supplier), new Hints(null), connectivity, calls);
     }
 
     /** With instances at the ports from 1 on. */
@@ -54,6 +60,12 @@ final class Balancer {
                 HttpMethod.valueOf(method), URI.create("http://inventory/"), headers, cookies, Map.of());
         return balancer.choose(new DefaultRequest<>(new RequestDataContext(call, "")))
                 .map(response -> response.getServer().getPort());
+    }
+
+    /** Makes it the first instance's turn again. */
+    Balancer rewind() {
+        turn = 0;
+        return this;
     }
 
     int choose(String method) {

@@ -7,6 +7,9 @@ import io.gossip.spring.boot.loadbalancer.internal.Connectivity;
 import io.gossip.spring.boot.loadbalancer.internal.FakeHosts;
 import io.gossip.spring.boot.loadbalancer.internal.Ranking;
 import java.util.Map;
+import java.util.List;
+import static org.mockito.Mockito.mock;
+import org.springframework.cloud.loadbalancer.support.LoadBalancerClientFactory;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -26,8 +29,10 @@ class BalancerWrapperTest {
     private final BalancerWrapper wrapper = new BalancerWrapper(new StaticListableBeanFactory(Map.of(
             "connectivity",
             connectivity,
-            "ranking",
-            new Ranking(connectivity::isRefusing, instance -> false),
+            "service",
+            hosts.service(connectivity, false, List::of),
+            "factory",
+            mock(LoadBalancerClientFactory.class),
             "calls",
             new RefusedCalls(connectivity),
             "supplier",

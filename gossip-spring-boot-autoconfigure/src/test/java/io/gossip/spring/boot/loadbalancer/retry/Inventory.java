@@ -20,10 +20,11 @@ final class Inventory implements AutoCloseable {
     private final ExecutorService threads = Executors.newCachedThreadPool();
     private final AtomicInteger calls = new AtomicInteger();
     private final int closed;
+    private volatile int status = 200;
 
     Inventory() throws IOException {
         server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-        server.createContext("/echo", exchange -> answer(exchange, 200));
+        server.createContext("/echo", exchange -> answer(exchange, status));
         server.createContext("/broken", exchange -> answer(exchange, 500));
         server.createContext("/moved", this::redirectToClosedPort);
         server.createContext("/silent", exchange -> calls.incrementAndGet());
@@ -50,6 +51,16 @@ final class Inventory implements AutoCloseable {
                     + other + ":" + closed);
         }
         return properties;
+    }
+
+    /** Properties that configure the responding instances of this service and another one. */
+    List<String> beside(Inventory other) {
+        return List.of(properties().get(1), other.properties().get(1).replace("[1]", "[0]"));
+    }
+
+    /** Answers all further calls with an error. */
+    void fail() {
+        status = 500;
     }
 
     /** Returns and resets the number of received calls. */

@@ -11,6 +11,9 @@ import io.gossip.spring.boot.discovery.UnionDiscoveryClient;
 import io.gossip.spring.boot.loadbalancer.GossipServiceInstanceListSupplier;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
+import io.gossip.spring.boot.loadbalancer.internal.FakeHosts;
+import org.springframework.cloud.loadbalancer.support.ServiceInstanceListSuppliers;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -26,20 +29,20 @@ class RankingLoadBalancerTest {
     void testsInstancesUntilOneAcceptsIfTheCallMayNotBeRepeatable(String method) {
         balancer.hosts.accepting.add(3);
 
-        assertThat(balancer.choose(method)).isEqualTo(3);
-        assertThat(balancer.choose("GET")).as("its client may use a proxy").isEqualTo(1);
+        assertThat(balancer.rewind().choose(method)).isEqualTo(3);
+        assertThat(balancer.rewind().choose("GET")).as("its client may use a proxy").isEqualTo(1);
     }
 
     @Test
     void doesNotTestForACallThatCanBeRepeated() {
-        assertThat(balancer.choose("GET")).isEqualTo(1);
+        assertThat(balancer.rewind().choose("GET")).isEqualTo(1);
         assertThat(balancer.hosts.tested).isEmpty();
     }
 
     @Test
     void onlyTheGatewayLeavesAnEventLoopForATest() {
         balancer.hosts.accepting.add(2);
-        Mono<Integer> onEventLoop = Mono.defer(() -> balancer.choice("POST")).subscribeOn(Schedulers.parallel());
+        Mono<Integer> onEventLoop = Mono.fromCallable(balancer::rewind).flatMap(any -> any.choice("POST")).subscribeOn(Schedulers.parallel());
 
         assertThat(balancer.calls
                         .repeat(new Attempts("POST"), () -> true, onEventLoop)
@@ -55,7 +58,7 @@ class RankingLoadBalancerTest {
     void testsAnInstanceOnceForManyCalls() {
         balancer.hosts.accepting.add(1);
 
-        assertThat(List.of(balancer.choose("POST"), balancer.choose("POST"))).containsOnly(1);
+        assertThat(List.of(balancer.rewind().choose("POST"), balancer.rewind().choose("POST"))).containsOnly(1);
         assertThat(balancer.hosts.tested).containsExactly(1);
     }
 
@@ -74,7 +77,7 @@ class RankingLoadBalancerTest {
     /** As for a client that may only reach its instances through a proxy. */
     @Test
     void keepsTheChoiceAndAvoidsNothingIfAllInstancesRefuseTheTest() {
-        assertThat(balancer.choose("POST")).isEqualTo(1);
+        assertThat(balancer.rewind().choose("POST")).isEqualTo(1);
         assertThat(List.of(instance(1), instance(2), instance(3))).noneMatch(balancer.connectivity::isRefusing);
     }
 
@@ -83,7 +86,7 @@ class RankingLoadBalancerTest {
         balancer.hosts.silent.add(1);
         balancer.hosts.accepting.add(2);
 
-        assertThat(balancer.choose("POST")).isEqualTo(1);
+        assertThat(balancer.rewind().choose("POST")).isEqualTo(1);
     }
 
     @Test
@@ -98,35 +101,35 @@ class RankingLoadBalancerTest {
     void testsTheInstanceOfEveryWebSocket() {
         balancer.headers.setUpgrade("WebSocket");
         balancer.hosts.silent.add(1);
-        assertThat(balancer.choose("GET")).isEqualTo(1);
+        assertThat(balancer.rewind().choose("GET")).isEqualTo(1);
         balancer.connectivity.answered(instance(1));
 
         balancer.hosts.silent.clear();
         balancer.hosts.accepting.add(2);
 
-        assertThat(balancer.choose("GET")).isEqualTo(2);
+        assertThat(balancer.rewind().choose("GET")).isEqualTo(2);
     }
 
     @Test
     void avoidsKilledInstancesEvenIfTheyAreTheMajority() {
         balancer.hosts.killed.addAll(List.of("node-1", "node-2"));
 
-        assertThat(balancer.choose("GET")).isEqualTo(3);
+        assertThat(balancer.rewind().choose("GET")).isEqualTo(3);
     }
 
     @Test
-    void keepsTheChoiceIfNoInstanceIsBetter() {
+    void callsAllInstancesInTurnIfNoneIsBetter() {
         balancer.hosts.killed.addAll(List.of("node-1", "node-2", "node-3"));
 
-        for (int call = 0; call < 20; call++) {
-            assertThat(balancer.choose("GET")).isEqualTo(1);
-        }
+        assertThat(Stream.generate(() -> balancer.choose("GET")).limit(6)).containsExactly(1, 2, 3, 1, 2, 3);
     }
 
     @Test
-    void keepsASuspectedInstanceThatTheApplicationsChainHasChosen() {
-        balancer.suspected.add(1);
+    void avoidsASuspectedInstanceInAnyChainUnlessItIsTheOnlyOneOffered() {
+        Balancer two = new Balancer(ServiceInstanceListSuppliers.from("inventory", FakeHosts.suspected(1), instance(2)));
+        Balancer one = new Balancer(ServiceInstanceListSuppliers.from("inventory", FakeHosts.suspected(1)));
 
-        assertThat(balancer.choose("GET")).isEqualTo(1);
+        assertThat(two.choose("GET")).isEqualTo(2);
+        assertThat(one.choose("GET")).isEqualTo(1);
     }
 }

@@ -38,9 +38,12 @@ class RefusedCallsTest {
 
     @Test
     void triesAtMostFourInstances() {
-        call(new Balancer(9), "GET", () -> true);
+        Balancer balancer = new Balancer(9);
+
+        call(balancer, "GET", () -> true);
 
         assertThat(ports).hasSize(4).doesNotHaveDuplicates();
+        assertThat(balancer.service.repeatedCalls()).isEqualTo(3);
     }
 
     @Test

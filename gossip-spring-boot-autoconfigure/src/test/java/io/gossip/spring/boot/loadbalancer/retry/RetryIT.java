@@ -106,6 +106,26 @@ class RetryIT {
         inventory.calls();
     }
 
+    @ParameterizedTest
+    @EnumSource
+    void avoidsAnInstanceThatAnswersWithErrors(Client client) throws Exception {
+        try (Inventory sick = new Inventory();
+                var caller = start(inventory.beside(sick), "gossip.loadbalancer.retry-refused=false")) {
+            sick.fail();
+            int failed = 0;
+            for (int call = 0; call < 60; call++) {
+                try {
+                    client.send(caller, HttpMethod.GET, "/echo", "");
+                } catch (RuntimeException error) {
+                    failed++;
+                }
+            }
+
+            assertThat(sick.calls()).isBetween(5, 10).isEqualTo(failed);
+        }
+        inventory.calls();
+    }
+
     @Test
     void canBeDisabled() {
         try (var without = start("gossip.loadbalancer.retry-refused=false")) {

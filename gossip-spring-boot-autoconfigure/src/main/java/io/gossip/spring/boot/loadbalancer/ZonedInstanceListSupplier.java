@@ -1,0 +1,58 @@
+package io.gossip.spring.boot.loadbalancer;
+
+import java.util.List;
+import java.util.Map;
+import org.springframework.cloud.client.ServiceInstance;
+import org.springframework.cloud.client.loadbalancer.LoadBalancerProperties;
+import org.springframework.cloud.client.loadbalancer.Request;
+import org.springframework.cloud.client.loadbalancer.reactive.ReactiveLoadBalancer;
+import org.springframework.cloud.loadbalancer.config.LoadBalancerZoneConfig;
+import org.springframework.cloud.loadbalancer.core.ServiceInstanceListSupplier;
+import org.springframework.cloud.loadbalancer.core.ZonePreferenceServiceInstanceListSupplier;
+import reactor.core.publisher.Flux;
+
+/** Prefers the instances in the caller's zone like its superclass, but does not search the list for each call. */
+final class ZonedInstanceListSupplier extends ZonePreferenceServiceInstanceListSupplier {
+
+    private final LoadBalancerZoneConfig zone;
+    private final boolean passesRequest;
+    private final ListCache<List<ServiceInstance>> inZone = new ListCache<>(this::inZone);
+
+    ZonedInstanceListSupplier(
+            ServiceInstanceListSupplier delegate,
+            LoadBalancerZoneConfig zone,
+            ReactiveLoadBalancer.Factory<ServiceInstance> factory) {
+        super(delegate, zone, factory);
+        LoadBalancerProperties properties = factory.getProperties(delegate.getServiceId());
+        this.zone = zone;
+        this.passesRequest = properties == null || properties.isCallGetWithRequestOnDelegates();
+    }
+
+    @Override
+    public Flux<List<ServiceInstance>> get() {
+        return preferZone(delegate.get());
+    }
+
+    @Override
+    @SuppressWarnings("rawtypes") // as Spring Cloud declares it
+    public Flux<List<ServiceInstance>> get(Request request) {
+        return preferZone(passesRequest ? delegate.get(request) : delegate.get());
+    }
+
+    /** The zone may be set after the first calls, for instance by Eureka's client. */
+    private Flux<List<ServiceInstance>> preferZone(Flux<List<ServiceInstance>> lists) {
+        String own = zone.getZone();
+        return own == null ? lists : lists.map(all -> inZone.of(all, own.hashCode()));
+    }
+
+    private List<ServiceInstance> inZone(List<ServiceInstance> all) {
+        List<ServiceInstance> near = all.stream().filter(this::isInZone).toList();
+        return near.isEmpty() ? all : near;
+    }
+
+    private boolean isInZone(ServiceInstance instance) {
+        Map<String, String> metadata = instance.getMetadata();
+        String other = metadata == null ? null : metadata.get("zone");
+        return other != null && other.equalsIgnoreCase(zone.getZone());
+    }
+}

@@ -1,0 +1,63 @@
+package io.gossip.spring.boot.loadbalancer.internal;
+
+import io.gossip.spring.boot.internal.AvoidedInstances.Avoided;
+import io.gossip.runtime.Printable;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.function.Predicate;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
+
+/**
+ * The instances of a service that are avoided, as the log has reported them.
+ *
+ * @param service the name of the service
+ * @param avoided the instances
+ * @param paused whether there is a {@link Pause}
+ */
+record AvoidanceLog(String service, Map<Address, Avoided> avoided, boolean paused) {
+
+    private static final Logger log = LoggerFactory.getLogger("io.gossip.spring.boot.loadbalancer");
+
+    AvoidanceLog with(Map<Address, Reason> reasons, boolean paused) {
+        Map<Address, Avoided> next = new HashMap<>();
+        reasons.forEach((address, reason) -> {
+            Avoided before = avoided.get(address);
+            Instant since = before != null ? before.since() : Instant.now();
+            next.put(address, new Avoided(service, address.toString(), reason.label(), reason.explanation(), since));
+        });
+        return new AvoidanceLog(service, Map.copyOf(next), paused);
+    }
+
+    /** @param removed matches instances that the service no longer has, which do not return */
+    void writeChangesSince(AvoidanceLog before, Predicate<Address> removed) {
+        if (paused && !before.paused) {
+            log.warn(
+                    "Calling all instances of {} for a while, even sick ones: the others fail or are slow too, and may"
+                            + " be overloaded",
+                    Printable.of(service));
+        }
+        avoided.forEach((address, now) -> {
+            if (!before.avoided.containsKey(address)) {
+                // The node has its own warning about a member that fails.
+                log.atLevel(now.reason().equals(Reason.SUSPECTED.label()) ? Level.INFO : Level.WARN)
+                        .log(
+                                "Avoiding the instance {} of {}: {}",
+                                Printable.of(now.address()),
+                                Printable.of(service),
+                                now.explanation());
+            }
+        });
+        before.avoided.forEach((address, earlier) -> {
+            if (!avoided.containsKey(address) && !removed.test(address)) {
+                log.info(
+                        "Calling the instance {} of {} again; it was avoided as {}",
+                        Printable.of(earlier.address()),
+                        Printable.of(service),
+                        earlier.reason());
+            }
+        });
+    }
+}

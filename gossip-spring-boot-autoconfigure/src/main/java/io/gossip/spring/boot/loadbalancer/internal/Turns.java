@@ -1,0 +1,109 @@
+package io.gossip.spring.boot.loadbalancer.internal;
+
+import java.util.List;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.IntSupplier;
+import java.util.function.Predicate;
+import java.util.function.ToDoubleFunction;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Gives each instance of a list its turn. One with a smaller share than the others passes in some rounds. Takes no lock.
+ *
+ * @param <T> the type of the instances
+ */
+public final class Turns<T> {
+
+    /** Spreads the rounds in which different instances pass. */
+    private static final double GOLDEN_RATIO = 0.618_033_988_749_895;
+
+    private record Largest<T>(List<T> among, double share) {}
+
+    private final IntSupplier counter;
+    private final IntSupplier orders;
+    private final ToDoubleFunction<T> share;
+    private final double fullShare;
+    private volatile Largest<T> largest = new Largest<>(List.of(), 0);
+    private volatile int order;
+    private volatile int offset;
+
+    /**
+     * Creates the turns for one load balancer.
+     *
+     * @param counter returns the number of the next turn; consecutive numbers make a round robin
+     * @param orders returns another random number whenever the order should change
+     * @param share the share of an instance in relation to the others
+     * @param fullShare no share is larger, so an instance with this one need not be compared with the others
+     */
+    Turns(IntSupplier counter, IntSupplier orders, ToDoubleFunction<T> share, double fullShare) {
+        this.counter = counter;
+        this.orders = orders;
+        this.share = share;
+        this.fullShare = fullShare;
+    }
+
+    /**
+     * Takes turns until an instance accepts.
+     *
+     * @param instances not empty
+     * @param accepts asked for an instance whose turn it is
+     * @return null if none accepts within one round
+     */
+    public @Nullable T next(List<T> instances, Predicate<T> accepts) {
+        int size = instances.size();
+        if (size == 1) {
+            return accepts.test(instances.get(0)) ? instances.get(0) : null;
+        }
+        for (int i = 0; i < size; i++) {
+            int turn = counter.getAsInt() & Integer.MAX_VALUE;
+            int place = place(turn % size, size);
+            T instance = instances.get(place);
+            if (takesPart(instance, instances, turn / size, place) && accepts.test(instance)) {
+                return instance;
+            }
+        }
+        return null;
+    }
+
+    /**
+     * Takes the next turn.
+     *
+     * @param instances not empty
+     * @return one of them
+     */
+    public T next(List<T> instances) {
+        T next = next(instances, any -> true);
+        return next != null ? next : instances.get(ThreadLocalRandom.current().nextInt(instances.size()));
+    }
+
+    /** Changes the order only between two rounds, so that each instance still has one turn in each. */
+    private int place(int inRound, int size) {
+        int shift = offset;
+        if (inRound == 0 && order != orders.getAsInt()) {
+            int next = orders.getAsInt();
+            order = next;
+            shift = Math.floorMod(next, size);
+            offset = shift;
+        }
+        return (inRound + shift) % size;
+    }
+
+    private boolean takesPart(T instance, List<T> instances, int round, int place) {
+        double own = share.applyAsDouble(instance);
+        double most = own < fullShare ? largestShare(instances) : own;
+        double part = own < most ? own / most : 1;
+        double phase = place * GOLDEN_RATIO;
+        return part >= 1 || Math.floor((round + 1.0) * part + phase) > Math.floor(round * part + phase);
+    }
+
+    @SuppressWarnings("ReferenceEquality") // a list stays the same object until an instance changes
+    private double largestShare(List<T> instances) {
+        Largest<T> known = largest;
+        if (known.among != instances) {
+            known = new Largest<>(
+                    instances, instances.stream().mapToDouble(share).max().orElse(0));
+            largest = known;
+        }
+        return known.share;
+    }
+}
