@@ -7,7 +7,6 @@ import io.gossip.wire.Message.Ack;
 import io.gossip.wire.Message.Ping;
 import java.time.Duration;
 import java.util.List;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -5,7 +5,6 @@ import io.gossip.runtime.EventLoop;
 import io.gossip.runtime.Timer;
 import java.time.Duration;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.RejectedExecutionException;
 import org.jspecify.annotations.Nullable;

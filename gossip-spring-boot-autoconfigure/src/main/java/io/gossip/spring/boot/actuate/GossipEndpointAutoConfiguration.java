@@ -4,9 +4,9 @@ import io.gossip.GossipNode;
 import io.gossip.serf.Serf;
 import io.gossip.spring.boot.GossipAutoConfiguration;
 import io.gossip.spring.boot.GossipProperties;
+import io.gossip.spring.boot.internal.AvoidedInstances;
 import io.gossip.spring.boot.internal.ServiceWeight;
 import io.gossip.spring.boot.registry.ServiceStatus;
-import io.gossip.spring.boot.internal.AvoidedInstances;
 import java.util.List;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -58,10 +58,15 @@ public final class GossipEndpointAutoConfiguration {
     @Bean
     @ConditionalOnAvailableEndpoint
     @Conditional(OnClusterVisibleCondition.class)
-    GossipPageEndpoint gossipPageEndpoint(GossipNode node, GossipProperties properties, Environment environment, ObjectProvider<AvoidedInstances> avoided) {
+    GossipPageEndpoint gossipPageEndpoint(
+            GossipNode node,
+            GossipProperties properties,
+            Environment environment,
+            ObjectProvider<AvoidedInstances> avoided) {
         String path = environment.getProperty("management.endpoints.web.path-mapping.gossippage", "gossippage");
         return new GossipPageEndpoint(
-                new PageState(node, properties.expectedMembers(), orNone(avoided)), path.substring(path.lastIndexOf('/') + 1));
+                new PageState(node, properties.expectedMembers(), orNone(avoided)),
+                path.substring(path.lastIndexOf('/') + 1));
     }
 
     /** Not for applications that only allow changes by all endpoints: they have known this one as read-only. */

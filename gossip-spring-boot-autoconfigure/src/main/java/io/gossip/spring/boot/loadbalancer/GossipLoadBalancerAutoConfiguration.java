@@ -6,11 +6,10 @@ import io.gossip.spring.boot.ConditionalOnSetting;
 import io.gossip.spring.boot.GossipAutoConfiguration;
 import io.gossip.spring.boot.GossipProperties;
 import io.gossip.spring.boot.discovery.CatalogView;
-import io.gossip.spring.boot.discovery.PreferredInstances;
 import io.gossip.spring.boot.internal.SpringTests;
+import io.gossip.spring.boot.loadbalancer.internal.BalancedServices;
 import io.gossip.spring.boot.loadbalancer.internal.ConnectionTests;
 import io.gossip.spring.boot.loadbalancer.internal.Connectivity;
-import io.gossip.spring.boot.loadbalancer.internal.BalancedServices;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
@@ -58,7 +57,8 @@ public final class GossipLoadBalancerAutoConfiguration {
     }
 
     @Bean
-    BalancedServices gossipBalancedServices(GossipProperties properties, Connectivity connectivity, CatalogView members) {
+    BalancedServices gossipBalancedServices(
+            GossipProperties properties, Connectivity connectivity, CatalogView members) {
         return new BalancedServices(properties.loadbalancer(), connectivity, members::instances, System::nanoTime);
     }
 

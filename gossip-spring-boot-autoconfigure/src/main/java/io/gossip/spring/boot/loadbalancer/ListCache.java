@@ -23,7 +23,8 @@ final class ListCache<T> {
             @Nullable Entry<T> older) {
 
         Entry<T> newest(int count) {
-            return new Entry<>(instances, version, result, older == null || count == 1 ? null : older.newest(count - 1));
+            return new Entry<>(
+                    instances, version, result, older == null || count == 1 ? null : older.newest(count - 1));
         }
     }
 

@@ -11,20 +11,18 @@ import io.gossip.serf.Member;
 import io.gossip.serf.Serf;
 import io.gossip.spring.boot.GossipAutoConfiguration;
 import io.gossip.spring.boot.Members;
+import io.gossip.spring.boot.actuate.GossipEndpoint;
+import io.gossip.spring.boot.actuate.GossipEndpointAutoConfiguration;
 import io.gossip.spring.boot.discovery.CatalogView;
 import io.gossip.spring.boot.discovery.GossipDiscoveryClient;
 import io.gossip.spring.boot.discovery.GossipDiscoveryClientAutoConfiguration;
 import io.gossip.spring.boot.discovery.GossipDiscoveryEventsAutoConfiguration;
-import io.gossip.spring.boot.discovery.PreferredInstances;
 import io.gossip.spring.boot.discovery.Registries;
 import io.gossip.spring.boot.discovery.UnionDiscoveryClient;
-import io.gossip.spring.boot.loadbalancer.internal.FakeHosts;
-import io.gossip.spring.boot.loadbalancer.internal.BalancedServices;
 import io.gossip.spring.boot.internal.SelfReport;
+import io.gossip.spring.boot.loadbalancer.internal.BalancedServices;
+import io.gossip.spring.boot.loadbalancer.internal.FakeHosts;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
-import io.gossip.spring.boot.actuate.GossipEndpoint;
-import io.gossip.spring.boot.actuate.GossipEndpointAutoConfiguration;
-import org.springframework.cloud.client.loadbalancer.DefaultRequestContext;
 import java.net.ConnectException;
 import java.util.List;
 import java.util.Map;
@@ -43,6 +41,7 @@ import org.springframework.cloud.client.discovery.simple.SimpleDiscoveryClientAu
 import org.springframework.cloud.client.discovery.simple.reactive.SimpleReactiveDiscoveryClientAutoConfiguration;
 import org.springframework.cloud.client.loadbalancer.CompletionContext;
 import org.springframework.cloud.client.loadbalancer.DefaultRequest;
+import org.springframework.cloud.client.loadbalancer.DefaultRequestContext;
 import org.springframework.cloud.client.loadbalancer.DefaultResponse;
 import org.springframework.cloud.client.loadbalancer.HintRequestContext;
 import org.springframework.cloud.client.loadbalancer.LoadBalancerClient;
@@ -115,7 +114,10 @@ class GossipLoadBalancerAutoConfigurationTest {
             ServiceInstance refusing = choose(context);
 
             refuse(context, refusing);
-            await().until(() -> context.getBean(BalancedServices.class).of("billing").ranking().avoids(refusing));
+            await().until(() -> context.getBean(BalancedServices.class)
+                    .of("billing")
+                    .ranking()
+                    .avoids(refusing));
             for (int i = 0; i < 4; i++) {
                 assertThat(choose(context)).isNotNull().isNotEqualTo(refusing);
             }
@@ -136,7 +138,10 @@ class GossipLoadBalancerAutoConfigurationTest {
                 .instances("billing")
                 .get(0);
         runner.withPropertyValues("gossip.loadbalancer.avoid-suspected=" + avoids)
-                .run(context -> assertThat(context.getBean(BalancedServices.class).of("billing").ranking().avoids(suspected))
+                .run(context -> assertThat(context.getBean(BalancedServices.class)
+                                .of("billing")
+                                .ranking()
+                                .avoids(suspected))
                         .isEqualTo(avoids));
     }
 
@@ -315,7 +320,8 @@ class GossipLoadBalancerAutoConfigurationTest {
                     offer(context, with(1, Map.of()), with(2, Map.of(SelfReport.UNHEALTHY, "true")));
                     await().until(() -> choose(context) != null);
 
-                    assertThat(List.of(port(choose(context)), port(choose(context)))).containsOnly(1);
+                    assertThat(List.of(port(choose(context)), port(choose(context))))
+                            .containsOnly(1);
                     assertThat(context.getBean(GossipEndpoint.class).cluster().avoided())
                             .singleElement()
                             .returns("unhealthy", GossipEndpoint.AvoidedDescriptor::reason)

@@ -53,14 +53,16 @@ record Avoidance(Reason reason, long interval, long due, double evidence, boolea
     /** Expects the trial to fail, so that one without a result does not hold up the schedule. */
     Avoidance withTrial(boolean reportsErrors, long now, double random) {
         long next = evidence == 0 ? Math.min(GROWTH * interval, LONGEST) : interval;
-        return new Avoidance(reason, next, of(reason, next, reportsErrors, now, random).due, evidence, reportsErrors, noisy);
+        return new Avoidance(
+                reason, next, of(reason, next, reportsErrors, now, random).due, evidence, reportsErrors, noisy);
     }
 
     /** Allows the next trial at once if the round is not decided. */
     Avoidance withResult(double added, boolean noisy, long now) {
         double sum = evidence + added;
         return sum >= STILL_SICK || added >= STILL_SICK
-                ? new Avoidance(reason, interval, noisy ? now + Math.min(due - now, LONGEST_IF_NOISY) : due, 0, reported, false)
+                ? new Avoidance(
+                        reason, interval, noisy ? now + Math.min(due - now, LONGEST_IF_NOISY) : due, 0, reported, false)
                 : new Avoidance(reason, interval, now, sum, reported, noisy);
     }
 

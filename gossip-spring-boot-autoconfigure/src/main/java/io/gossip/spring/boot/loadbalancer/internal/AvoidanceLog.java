@@ -1,7 +1,7 @@
 package io.gossip.spring.boot.loadbalancer.internal;
 
-import io.gossip.spring.boot.internal.AvoidedInstances.Avoided;
 import io.gossip.runtime.Printable;
+import io.gossip.spring.boot.internal.AvoidedInstances.Avoided;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;

@@ -140,7 +140,8 @@ public final class BalancedService {
      */
     public boolean admits(ServiceInstance instance, boolean idempotent, boolean hasSession) {
         SelfReport report = SelfReport.of(instance);
-        if ((report.unhealthy() && !sick.isPaused()) || (report.weight() == 0 && settings.useWeights() && !hasSession)) {
+        if ((report.unhealthy() && !sick.isPaused())
+                || (report.weight() == 0 && settings.useWeights() && !hasSession)) {
             return false;
         }
         Address address = Address.of(instance);

@@ -42,8 +42,13 @@ public final class Ranking {
         this(NONE, Set.of(), refusing, suspected, NONE);
     }
 
-    private Ranking(Predicate<ServiceInstance> barred, Set<Address> tried, Predicate<ServiceInstance> refusing, Predicate<ServiceInstance> suspected, Predicate<ServiceInstance> unwell) {
- this.barred = barred;
+    private Ranking(
+            Predicate<ServiceInstance> barred,
+            Set<Address> tried,
+            Predicate<ServiceInstance> refusing,
+            Predicate<ServiceInstance> suspected,
+            Predicate<ServiceInstance> unwell) {
+        this.barred = barred;
         this.refusing = refusing;
         this.suspected = suspected;
         this.tried = tried;
@@ -109,7 +114,8 @@ public final class Ranking {
      */
     public boolean overrules(ServiceInstance instance, List<ServiceInstance> offered) {
         return rulesOut(instance)
-                || (suspected.test(instance) && !(tried.isEmpty() && alive(offered).contains(instance)));
+                || (suspected.test(instance)
+                        && !(tried.isEmpty() && alive(offered).contains(instance)));
     }
 
     private boolean rulesOut(ServiceInstance instance) {

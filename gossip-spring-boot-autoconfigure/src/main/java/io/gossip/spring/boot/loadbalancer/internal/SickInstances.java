@@ -243,7 +243,8 @@ final class SickInstances {
     private void recordOfSick(CalledInstance instance, Avoidance avoidance, Reason reason, boolean bad, long now) {
         if (reason == avoidance.reason()) {
             Others others = compare(instance, reason, now);
-            Avoidance next = avoidance.withResult(bad ? Results.bad(others.rate()) : Results.GOOD, others.haveBadCalls(), now);
+            Avoidance next =
+                    avoidance.withResult(bad ? Results.bad(others.rate()) : Results.GOOD, others.haveBadCalls(), now);
             if (instance.avoidance.compareAndSet(avoidance, next) && next.isOver()) {
                 release(instance, now);
             }

@@ -2,36 +2,35 @@ package io.gossip.spring.boot.loadbalancer.retry;
 
 import static java.util.function.Predicate.not;
 
+import io.gossip.runtime.Printable;
 import io.gossip.spring.boot.internal.NonBlockingThreads;
 import io.gossip.spring.boot.loadbalancer.internal.Address;
+import io.gossip.spring.boot.loadbalancer.internal.BalancedService;
 import io.gossip.spring.boot.loadbalancer.internal.ConnectionTests.Result;
 import io.gossip.spring.boot.loadbalancer.internal.Connectivity;
-import io.gossip.spring.boot.loadbalancer.internal.Ranking;
-import io.gossip.spring.boot.loadbalancer.internal.BalancedService;
 import io.gossip.spring.boot.loadbalancer.internal.Hints;
+import io.gossip.spring.boot.loadbalancer.internal.Ranking;
 import io.gossip.spring.boot.loadbalancer.internal.Turns;
-import io.gossip.runtime.Printable;
-import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.IntSupplier;
-import java.util.function.Supplier;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-import org.springframework.cloud.client.loadbalancer.EmptyResponse;
-import org.springframework.cloud.loadbalancer.core.RoundRobinLoadBalancer;
-import org.springframework.util.function.SingletonSupplier;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.IntSupplier;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.springframework.cloud.client.ServiceInstance;
 import org.springframework.cloud.client.loadbalancer.DefaultResponse;
+import org.springframework.cloud.client.loadbalancer.EmptyResponse;
 import org.springframework.cloud.client.loadbalancer.Request;
 import org.springframework.cloud.client.loadbalancer.RequestData;
 import org.springframework.cloud.client.loadbalancer.RequestDataContext;
 import org.springframework.cloud.client.loadbalancer.Response;
 import org.springframework.cloud.loadbalancer.core.ReactorServiceInstanceLoadBalancer;
+import org.springframework.cloud.loadbalancer.core.RoundRobinLoadBalancer;
 import org.springframework.http.HttpHeaders;
+import org.springframework.util.function.SingletonSupplier;
 import reactor.core.publisher.Mono;
 
 /**
@@ -106,7 +105,9 @@ final class RankingLoadBalancer implements ReactorServiceInstanceLoadBalancer {
         service.version();
         Ranking ranking = ranking(request, attempts == null ? Set.of() : attempts.tried());
         RequestData call = dataOf(request);
-        boolean idempotent = call == null || call.getHttpMethod() == null || Attempts.isIdempotent(call.getHttpMethod().name());
+        boolean idempotent = call == null
+                || call.getHttpMethod() == null
+                || Attempts.isIdempotent(call.getHttpMethod().name());
         boolean hasSession = offered.size() == 1 && suppliers.isSticky();
         ServiceInstance next = turns.get()
                 .next(offered, any -> !ranking.overrules(any, offered) && service.admits(any, idempotent, hasSession));
@@ -134,7 +135,9 @@ final class RankingLoadBalancer implements ReactorServiceInstanceLoadBalancer {
             if (attempts.isRepeated()) {
                 service.countRepeatedCall();
             }
-            attempts.add(instance, Mono.defer(() -> untried(request, attempts.tried()).hasElement()));
+            attempts.add(
+                    instance,
+                    Mono.defer(() -> untried(request, attempts.tried()).hasElement()));
         }
         suppliers.selected(instance);
         return new DefaultResponse(instance);

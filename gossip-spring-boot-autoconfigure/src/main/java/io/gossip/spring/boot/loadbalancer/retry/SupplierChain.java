@@ -20,9 +20,9 @@ import org.springframework.cloud.loadbalancer.core.RequestBasedStickySessionServ
 import org.springframework.cloud.loadbalancer.core.SameInstancePreferenceServiceInstanceListSupplier;
 import org.springframework.cloud.loadbalancer.core.SelectedInstanceCallback;
 import org.springframework.cloud.loadbalancer.core.ServiceInstanceListSupplier;
+import org.springframework.cloud.loadbalancer.core.WeightedServiceInstanceListSupplier;
 import org.springframework.cloud.loadbalancer.core.ZonePreferenceServiceInstanceListSupplier;
 import org.springframework.util.function.SingletonSupplier;
-import org.springframework.cloud.loadbalancer.core.WeightedServiceInstanceListSupplier;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
@@ -107,7 +107,8 @@ final class SupplierChain {
 
     private static List<ServiceInstance> better(
             List<ServiceInstance> offered, List<ServiceInstance> others, Ranking ranking) {
-        List<ServiceInstance> best = ranking.best(Stream.concat(offered.stream(), others.stream()).toList());
+        List<ServiceInstance> best =
+                ranking.best(Stream.concat(offered.stream(), others.stream()).toList());
         // A preference gives way only to instances that are better.
         return best.stream().anyMatch(offered::contains) ? offered : best;
     }

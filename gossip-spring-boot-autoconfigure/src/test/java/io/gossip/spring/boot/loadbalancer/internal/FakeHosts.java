@@ -1,6 +1,7 @@
 package io.gossip.spring.boot.loadbalancer.internal;
 
 import io.gossip.internal.ProcessWatch;
+import io.gossip.spring.boot.GossipProperties.Loadbalancer;
 import io.gossip.spring.boot.discovery.GossipServiceInstance;
 import io.gossip.spring.boot.loadbalancer.internal.ConnectionTests.Result;
 import java.time.Duration;
@@ -9,9 +10,8 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.Supplier;
-import io.gossip.spring.boot.GossipProperties.Loadbalancer;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 import org.springframework.cloud.client.ServiceInstance;
 
 /** The ports, processes and clock that a {@link Connectivity} sees. Ports refuse connections unless told otherwise. */

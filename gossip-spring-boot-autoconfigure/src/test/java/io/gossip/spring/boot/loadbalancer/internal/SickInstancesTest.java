@@ -174,7 +174,9 @@ class SickInstancesTest {
             traffic.instances.subList(0, inZone).forEach(sickness.begin);
             traffic.run(3);
 
-            assertThat(traffic.run(60)).filteredOn(call -> call.instance() < inZone).hasSizeLessThan(12 * inZone);
+            assertThat(traffic.run(60))
+                    .filteredOn(call -> call.instance() < inZone)
+                    .hasSizeLessThan(12 * inZone);
 
             recover(traffic);
             traffic.run(30);
@@ -188,17 +190,21 @@ class SickInstancesTest {
                 named("every third call fails", traffic -> failsIf(traffic, 3)),
                 named("every tenth call fails", traffic -> failsIf(traffic, 10)),
                 named("all calls fail", traffic -> failsIf(traffic, 1)),
-                named("a third of the calls fail at random", traffic -> traffic.kinds =
-                        call -> new Kind(0.005, traffic.random.nextInt(3) == 0)),
+                named(
+                        "a third of the calls fail at random",
+                        traffic -> traffic.kinds = call -> new Kind(0.005, traffic.random.nextInt(3) == 0)),
                 named("failures come in bursts", BURSTS_OF_FAILURES),
                 named("every second call is a report", traffic -> slowIf(traffic, 2, 2)),
                 named("every third call is a report", traffic -> slowIf(traffic, 3, 2)),
                 named("every tenth call is a long poll", traffic -> slowIf(traffic, 10, 30)),
                 named("all calls are long polls", traffic -> slowIf(traffic, 1, 30)),
-                named("reports come in bursts", traffic -> traffic.kinds =
-                        call -> call % 500 < 40 ? new Kind(2, false) : FAST),
-                named("latency has a long tail", traffic -> traffic.kinds =
-                        call -> new Kind(0.03 * Math.exp(1.5 * traffic.random.nextGaussian()), false)),
+                named(
+                        "reports come in bursts",
+                        traffic -> traffic.kinds = call -> call % 500 < 40 ? new Kind(2, false) : FAST),
+                named(
+                        "latency has a long tail",
+                        traffic -> traffic.kinds =
+                                call -> new Kind(0.03 * Math.exp(1.5 * traffic.random.nextGaussian()), false)),
                 named("a third of the calls are cancelled", traffic -> traffic.cancelled = 0.33),
                 named("all calls are cancelled", traffic -> traffic.cancelled = 1));
         return all.flatMap(kind -> Stream.of(2, 3, 10).map(instances -> Arguments.of(kind, instances)));
@@ -234,7 +240,8 @@ class SickInstancesTest {
 
             List<Call> calls = traffic.callers(1, 50).run(200);
 
-            assertThat(calls.stream().filter(call -> call.instance() >= inZone).count()).isLessThan(bursts ? 1500 : 300);
+            assertThat(calls.stream().filter(call -> call.instance() >= inZone).count())
+                    .isLessThan(bursts ? 1500 : 300);
         });
     }
 

@@ -157,9 +157,10 @@ final class Traffic {
 
         private Instance choose() {
             sick.tick(Traffic.this::nanos);
-            boolean believes = instances.stream().filter(any -> any.reportsErrors).count() <= instances.size() / 2;
-            Instance next =
-                    turns.next(near, any -> sick.admits(any.address, idempotent, believes && any.reportsErrors, nanos()));
+            boolean believes =
+                    instances.stream().filter(any -> any.reportsErrors).count() <= instances.size() / 2;
+            Instance next = turns.next(
+                    near, any -> sick.admits(any.address, idempotent, believes && any.reportsErrors, nanos()));
             return next != null
                     ? next
                     : spareTurns.next(instances.stream()

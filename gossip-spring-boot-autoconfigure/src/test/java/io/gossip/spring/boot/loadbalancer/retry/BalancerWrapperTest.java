@@ -2,14 +2,12 @@ package io.gossip.spring.boot.loadbalancer.retry;
 
 import static io.gossip.spring.boot.loadbalancer.internal.FakeHosts.instance;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.mockito.Mockito.mock;
 
 import io.gossip.spring.boot.loadbalancer.internal.Connectivity;
 import io.gossip.spring.boot.loadbalancer.internal.FakeHosts;
-import io.gossip.spring.boot.loadbalancer.internal.Ranking;
-import java.util.Map;
 import java.util.List;
-import static org.mockito.Mockito.mock;
-import org.springframework.cloud.loadbalancer.support.LoadBalancerClientFactory;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -19,6 +17,7 @@ import org.springframework.cloud.client.loadbalancer.DefaultRequest;
 import org.springframework.cloud.loadbalancer.core.RandomLoadBalancer;
 import org.springframework.cloud.loadbalancer.core.ReactorServiceInstanceLoadBalancer;
 import org.springframework.cloud.loadbalancer.core.RoundRobinLoadBalancer;
+import org.springframework.cloud.loadbalancer.support.LoadBalancerClientFactory;
 import org.springframework.cloud.loadbalancer.support.ServiceInstanceListSuppliers;
 import reactor.core.publisher.Mono;
 

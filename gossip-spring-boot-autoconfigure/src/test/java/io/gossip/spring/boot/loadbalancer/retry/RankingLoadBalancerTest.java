@@ -9,14 +9,14 @@ import io.gossip.spring.boot.Members;
 import io.gossip.spring.boot.discovery.CatalogView;
 import io.gossip.spring.boot.discovery.UnionDiscoveryClient;
 import io.gossip.spring.boot.loadbalancer.GossipServiceInstanceListSupplier;
+import io.gossip.spring.boot.loadbalancer.internal.FakeHosts;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
-import io.gossip.spring.boot.loadbalancer.internal.FakeHosts;
-import org.springframework.cloud.loadbalancer.support.ServiceInstanceListSuppliers;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.cloud.loadbalancer.support.ServiceInstanceListSuppliers;
 import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Schedulers;
 
@@ -30,7 +30,9 @@ class RankingLoadBalancerTest {
         balancer.hosts.accepting.add(3);
 
         assertThat(balancer.rewind().choose(method)).isEqualTo(3);
-        assertThat(balancer.rewind().choose("GET")).as("its client may use a proxy").isEqualTo(1);
+        assertThat(balancer.rewind().choose("GET"))
+                .as("its client may use a proxy")
+                .isEqualTo(1);
     }
 
     @Test
@@ -42,7 +44,9 @@ class RankingLoadBalancerTest {
     @Test
     void onlyTheGatewayLeavesAnEventLoopForATest() {
         balancer.hosts.accepting.add(2);
-        Mono<Integer> onEventLoop = Mono.fromCallable(balancer::rewind).flatMap(any -> any.choice("POST")).subscribeOn(Schedulers.parallel());
+        Mono<Integer> onEventLoop = Mono.fromCallable(balancer::rewind)
+                .flatMap(any -> any.choice("POST"))
+                .subscribeOn(Schedulers.parallel());
 
         assertThat(balancer.calls
                         .repeat(new Attempts("POST"), () -> true, onEventLoop)
@@ -58,7 +62,8 @@ class RankingLoadBalancerTest {
     void testsAnInstanceOnceForManyCalls() {
         balancer.hosts.accepting.add(1);
 
-        assertThat(List.of(balancer.rewind().choose("POST"), balancer.rewind().choose("POST"))).containsOnly(1);
+        assertThat(List.of(balancer.rewind().choose("POST"), balancer.rewind().choose("POST")))
+                .containsOnly(1);
         assertThat(balancer.hosts.tested).containsExactly(1);
     }
 
@@ -126,7 +131,8 @@ class RankingLoadBalancerTest {
 
     @Test
     void avoidsASuspectedInstanceInAnyChainUnlessItIsTheOnlyOneOffered() {
-        Balancer two = new Balancer(ServiceInstanceListSuppliers.from("inventory", FakeHosts.suspected(1), instance(2)));
+        Balancer two =
+                new Balancer(ServiceInstanceListSuppliers.from("inventory", FakeHosts.suspected(1), instance(2)));
         Balancer one = new Balancer(ServiceInstanceListSuppliers.from("inventory", FakeHosts.suspected(1)));
 
         assertThat(two.choose("GET")).isEqualTo(2);

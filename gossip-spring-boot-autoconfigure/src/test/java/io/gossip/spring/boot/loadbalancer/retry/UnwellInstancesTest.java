@@ -10,6 +10,10 @@ import static org.mockito.ArgumentMatchers.any;
 import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.when;
 
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
 import io.gossip.spring.boot.internal.AvoidedInstances.Avoided;
 import io.gossip.spring.boot.internal.SelfReport;
 import io.gossip.spring.boot.loadbalancer.internal.Outcome;
@@ -18,17 +22,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
 import org.slf4j.LoggerFactory;
-import ch.qos.logback.classic.Level;
-import ch.qos.logback.classic.Logger;
-import ch.qos.logback.classic.spi.ILoggingEvent;
-import ch.qos.logback.core.read.ListAppender;
-import org.junit.jupiter.api.extension.ExtendWith;
-import org.springframework.boot.test.system.CapturedOutput;
-import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.cloud.client.ServiceInstance;
 import org.springframework.cloud.client.loadbalancer.LoadBalancerProperties;
 import org.springframework.cloud.loadbalancer.config.LoadBalancerZoneConfig;
@@ -125,7 +122,8 @@ class UnwellInstancesTest {
     void followsWeightsOnlyIfAskedTo() {
         ServiceInstance[] all = {weighing(1, "3"), weighing(2, " 1 "), weighing(3, "0"), weighing(4, "heavy")};
 
-        assertThat(shares(balancer(true, UnaryOperator.identity(), all), 100)).isEqualTo(Map.of(1, 60L, 2, 20L, 4, 20L));
+        assertThat(shares(balancer(true, UnaryOperator.identity(), all), 100))
+                .isEqualTo(Map.of(1, 60L, 2, 20L, 4, 20L));
         assertThat(shares(plain(all), 100)).isEqualTo(Map.of(1, 25L, 2, 25L, 3, 25L, 4, 25L));
     }
 
