@@ -40,6 +40,15 @@ final class Caller implements AutoCloseable {
                 .toList();
     }
 
+    /** The inventories that were tried first by the most recent calls. */
+    List<String> lastChoices(int calls) {
+        return offers.stream()
+                .skip(Math.max(0, count() - calls))
+                .limit(calls)
+                .map(offer -> offer.path("attempts").path(0).path("instance").asString("none"))
+                .toList();
+    }
+
     /** How many calls needed more than one attempt, from the given call on. */
     long repeated(int from) {
         return offers.stream()

@@ -21,6 +21,7 @@ class DemoIT {
     private static final Duration START = Duration.ofSeconds(60);
     private static final Duration NOTICE_A_STOP = Duration.ofSeconds(5);
     private static final Duration NOTICE_A_FAILURE = Duration.ofSeconds(15);
+    private static final Duration NOTICE_A_CONDITION = Duration.ofSeconds(40);
 
     @Test
     void noCallFailsWhileInventoriesAreStoppedStartedAndKilled() throws Exception {
@@ -53,6 +54,31 @@ class DemoIT {
 
             assertThat(page)
                     .contains("class=\"state sick\">failing<", "was made to fail", "disabled=\"\">Fail</button>");
+        }
+    }
+
+    @Test
+    void aSickInventoryIsAvoidedUntilItRecovers() throws Exception {
+        try (DemoProcess demo = DemoProcess.start();
+                Caller caller = startCalling(demo)) {
+            findEachOtherAndBothAnswer(demo, caller);
+            List<String> both = demo.inventories();
+
+            for (Condition sickness : List.of(Condition.FAILING, Condition.HANGING, Condition.SLOW)) {
+                change(demo, both.get(0), sickness);
+                within(NOTICE_A_CONDITION)
+                        .untilAsserted(() -> assertThat(caller.lastChoices(10))
+                                .as("%s", sickness)
+                                .containsOnly(both.get(1)));
+                assertThat(demo.inventories()).containsAll(both);
+
+                change(demo, both.get(0), Condition.WELL);
+                within(NOTICE_A_CONDITION)
+                        .untilAsserted(() -> assertThat(caller.lastChoices(10))
+                                .as("after %s", sickness)
+                                .filteredOn(both.get(0)::equals)
+                                .hasSize(5));
+            }
         }
     }
 

@@ -8,6 +8,7 @@ import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicReference;
@@ -101,7 +102,7 @@ public final class BalancedService {
         sick.tick(nanoTime);
         long version = connectivity.version() + sick.version();
         List<ServiceInstance> listed = members.get();
-        State known = state.get();
+        State known = state();
         if (known.version != version || known.members != listed) {
             update(known, listed, version);
         }
@@ -145,7 +146,7 @@ public final class BalancedService {
             return false;
         }
         Address address = Address.of(instance);
-        return sick.admits(address, idempotent, report.failing() && state.get().believesErrors, nanoTime.getAsLong())
+        return sick.admits(address, idempotent, report.failing() && state().believesErrors, nanoTime.getAsLong())
                 || (hasSession && sick.reason(address) == Reason.SLOW);
     }
 
@@ -194,7 +195,11 @@ public final class BalancedService {
      */
     public Collection<Avoided> avoided() {
         version();
-        return state.get().log.avoided().values();
+        return state().log.avoided().values();
+    }
+
+    private State state() {
+        return Objects.requireNonNull(state.get());
     }
 
     private boolean isUnhealthy(ServiceInstance instance) {

@@ -24,8 +24,6 @@ import reactor.util.context.ContextView;
  */
 public final class Ranking {
 
-    private static final Predicate<ServiceInstance> NONE = any -> false;
-
     private final Predicate<ServiceInstance> barred;
     private final Predicate<ServiceInstance> refusing;
     private final Predicate<ServiceInstance> suspected;
@@ -39,7 +37,7 @@ public final class Ranking {
      * @param suspected matches instances that the cluster suspects
      */
     public Ranking(Predicate<ServiceInstance> refusing, Predicate<ServiceInstance> suspected) {
-        this(NONE, Set.of(), refusing, suspected, NONE);
+        this(any -> false, Set.of(), refusing, suspected, any -> false);
     }
 
     private Ranking(

@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
@@ -176,7 +177,7 @@ final class SickInstances {
             return;
         }
         long now = nanoTime.getAsLong();
-        if (paused && now - pause.get().end() >= 0) {
+        if (paused && now - lastPause().end() >= 0) {
             paused = false;
             version.incrementAndGet();
         }
@@ -316,8 +317,12 @@ final class SickInstances {
         return Math.max(listed, called.size());
     }
 
+    private Pause lastPause() {
+        return Objects.requireNonNull(pause.get());
+    }
+
     private void pauseUnlessOthersAreLeft(CalledInstance instance, Reason reason, long now) {
-        Pause last = pause.get();
+        Pause last = lastPause();
         if (now - last.end() >= 0
                 && !areMostUntried(compare(instance, reason, now))
                 && pause.compareAndSet(last, last.next(now, random.getAsDouble()))) {

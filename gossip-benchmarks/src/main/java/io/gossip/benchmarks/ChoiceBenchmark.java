@@ -1,0 +1,100 @@
+package io.gossip.benchmarks;
+
+import io.gossip.internal.ProcessWatch;
+import io.gossip.spring.boot.GossipProperties;
+import io.gossip.spring.boot.discovery.GossipServiceInstance;
+import io.gossip.spring.boot.loadbalancer.internal.BalancedService;
+import io.gossip.spring.boot.loadbalancer.internal.BalancedServices;
+import io.gossip.spring.boot.loadbalancer.internal.Connectivity;
+import io.gossip.spring.boot.loadbalancer.internal.Outcome;
+import io.gossip.spring.boot.loadbalancer.internal.Ranking;
+import io.gossip.spring.boot.loadbalancer.internal.Turns;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
+import org.openjdk.jmh.annotations.Benchmark;
+import org.openjdk.jmh.annotations.Param;
+import org.openjdk.jmh.annotations.Scope;
+import org.openjdk.jmh.annotations.Setup;
+import org.openjdk.jmh.annotations.State;
+import org.openjdk.jmh.annotations.Threads;
+import org.springframework.cloud.client.ServiceInstance;
+
+/** What it costs to choose an instance and to record the result of its call, without Reactor and Spring Cloud around it. */
+@State(Scope.Benchmark)
+@Threads(2)
+@SuppressWarnings("NullAway.Init") // JMH calls prepare() first
+public class ChoiceBenchmark extends MicroBenchmark {
+
+    /** How many instances the service has. */
+    @Param({"10", "1000"})
+    public int instances;
+
+    /** How many of them answer with errors. */
+    @Param({"0", "1"})
+    public int sick;
+
+    private List<ServiceInstance> offered;
+    private BalancedService service;
+    private Turns<ServiceInstance> turns;
+
+    /** Makes the service. */
+    @Setup
+    public void prepare() {
+        offered = IntStream.rangeClosed(1, instances)
+                .<ServiceInstance>mapToObj(port -> new GossipServiceInstance(new io.gossip.discovery.ServiceInstance(
+                        "i" + port, "stock", "10.0.0.1", port, false, Map.of("zone", "a"), "node-" + port)))
+                .toList();
+        Connectivity connectivity =
+                new Connectivity(true, new AllRunning(), address -> new CompletableFuture<>(), System::nanoTime);
+        service = new BalancedServices(
+                        new GossipProperties.Loadbalancer(true, true, true),
+                        connectivity,
+                        name -> offered,
+                        System::nanoTime)
+                .of("stock");
+        turns = service.turns(new AtomicInteger()::incrementAndGet, false);
+    }
+
+    /**
+     * One call.
+     *
+     * @return its instance
+     */
+    @Benchmark
+    public ServiceInstance chooseAndRecord() {
+        service.version();
+        Ranking ranking = service.ranking();
+        ServiceInstance chosen = Objects.requireNonNullElse(
+                turns.next(offered, any -> !ranking.overrules(any, offered) && service.admits(any, true, false)),
+                offered.get(instances - 1));
+        Object call = new Object();
+        service.started(chosen, call);
+        service.ended(chosen, call, chosen.getPort() <= sick ? Outcome.FAILED : Outcome.ANSWERED);
+        return chosen;
+    }
+
+    private static final class AllRunning implements ProcessWatch {
+
+        @Override
+        public void keep(String member) {}
+
+        @Override
+        public boolean isOpen(String member) {
+            return true;
+        }
+
+        @Override
+        public boolean isGone(String member) {
+            return false;
+        }
+
+        @Override
+        public long version() {
+            return 0;
+        }
+    }
+}
