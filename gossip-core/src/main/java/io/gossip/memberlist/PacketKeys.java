@@ -7,7 +7,6 @@ import io.gossip.runtime.EventLoop;
 import io.gossip.runtime.Timer;
 import io.gossip.wire.Bytes;
 import io.gossip.wire.Keyring;
-import io.gossip.wire.PacketKey;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -65,6 +64,7 @@ final class PacketKeys {
     private static final long MILLISECOND = Duration.ofMillis(1).toNanos();
     private static final long RENEWAL_NANOS = Duration.ofHours(1).toNanos();
     private static final int SETTLING_EXCHANGES = 10;
+    private static final int MAX_UNSETTLED = 8;
 
     /** The age at which a key takes over from an exposed one, which is then accepted for as long again. */
     private static final long TAKEOVER_NANOS = 10 * SECOND;
@@ -163,11 +163,10 @@ final class PacketKeys {
             encrypting = null;
         }
         told |= !theirs.entries().isEmpty();
-        // The known keys first, because those that turn out to be exposed make room.
         packetKeys.forEach(entry -> find(entry.key()).ifPresent(key -> key.merge(entry, peer)));
         boolean learned = false;
         for (Entry entry : packetKeys) {
-            if (find(entry.key()).isEmpty() && (entry.state() != State.GOOD || good().count() < PacketKey.MAX_KEYS)) {
+            if (find(entry.key()).isEmpty()) {
                 Key key = new Key(entry.key());
                 keys.add(key);
                 key.merge(entry, peer);
@@ -270,6 +269,9 @@ final class PacketKeys {
         markExposed();
         // The last two settled keys are in use; others may have settled a moment earlier or later.
         forget(good().filter(Key::isSettled).skip(2));
+        // Nodes that were cut off have each made a key. All must keep the same ones, whichever they hear of first.
+        long unsettled = good().filter(key -> !key.isSettled()).count();
+        forget(good().filter(key -> !key.isSettled()).limit(Math.max(0, unsettled - MAX_UNSETTLED)));
         forget(accepted().filter(key -> key.exposed && key != encrypting).skip(MAX_EXPOSED - 1));
         forget(keys.stream().filter(key -> !key.isAccepted(mixed)).skip(MAX_RETIRED));
         long now = loop.nanoTime();

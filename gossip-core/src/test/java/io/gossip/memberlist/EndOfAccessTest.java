@@ -128,6 +128,26 @@ class EndOfAccessTest {
     }
 
     @Test
+    void membersReadEachOtherAfterAnOutageInWhichEachMadeAKey() {
+        List<TestNode> all = new ArrayList<>(cluster.form(29));
+        all.add(join(expiringIn(MINUTE.multipliedBy(5)), all.get(0)));
+        certificates.issued.remove(HOST);
+        cluster.advance(MINUTE.multipliedBy(5).minusSeconds(5));
+        all.forEach(from -> all.stream()
+                .filter(to -> !to.equals(from))
+                .forEach(to -> cluster.net.block(from.transport.localAddress(), to.transport.localAddress())));
+        cluster.advance(MINUTE);
+        cluster.net.heal();
+        cluster.advance(MINUTE.multipliedBy(2));
+        all.forEach(node -> node.metrics.rejected.clear());
+
+        cluster.advance(Duration.ofSeconds(30));
+
+        assertThat(cluster.converged()).isTrue();
+        assertThat(all).allSatisfy(node -> assertThat(node.metrics.rejected).isEmpty());
+    }
+
+    @Test
     void memberThatMissedTheReplacementReturns() {
         List<TestNode> valid = cluster.form(5);
         TestNode expiring = join(expiringIn(MINUTE), valid.get(0));

@@ -129,7 +129,7 @@ class PacketKeysTest implements PacketKeys.Cluster {
         for (int i = 0; i < 100; i++) {
             learn(keys, good(Bytes.of(new byte[] {(byte) i, 1, 2, 3, 4, 5, 6, 7, 8, 9, 0, 1, 2, 3, 4, 5}), i));
         }
-        assertThat(told(keys)).hasSize(PacketKey.MAX_KEYS);
+        assertThat(told(keys)).hasSizeBetween(8, PacketKey.MAX_KEYS);
     }
 
     @Test

@@ -54,7 +54,7 @@ final class Authorities implements Access.Trust {
 
     /**
      * Follows the signatures from the peer's certificate to an authority. Where there is a choice, it takes the
-     * certificate that lasts longest. This is fast after a handshake, because certificates remember their last check.
+     * certificate that lasts longest, and then the authority nearest to the root, which most members trust. This is fast after a handshake, because certificates remember their last check.
      *
      * @param chain what TLS has accepted, the peer's own certificate first
      * @return null if the chain leads to no trusted authority
@@ -70,7 +70,7 @@ final class Authorities implements Access.Trust {
             unused.remove(link);
             until = earlier(until, link);
             X509Certificate authority = longest(authorities, one -> isSame(one, link) || hasIssued(one, link));
-            if (authority != null && (best == null || earlier(until, authority).isAfter(best.until()))) {
+            if (authority != null && (best == null || !earlier(until, authority).isBefore(best.until()))) {
                 best = new Access(earlier(until, authority), fingerprint(authority));
             }
             next = longest(unused, one -> one.getBasicConstraints() >= 0 && hasIssued(one, link));
