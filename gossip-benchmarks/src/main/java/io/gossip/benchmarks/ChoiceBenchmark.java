@@ -69,7 +69,8 @@ public class ChoiceBenchmark extends MicroBenchmark {
         service.version();
         Ranking ranking = service.ranking();
         ServiceInstance chosen = Objects.requireNonNullElse(
-                turns.next(offered, any -> !ranking.overrules(any, offered) && service.admits(any, true, false)),
+                turns.next(
+                        offered, any -> !ranking.overrules(any, offered) && service.admits(any, offered, true, false)),
                 offered.get(instances - 1));
         Object call = new Object();
         service.started(chosen, call);

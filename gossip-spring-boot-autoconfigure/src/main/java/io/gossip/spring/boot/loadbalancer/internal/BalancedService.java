@@ -135,19 +135,24 @@ public final class BalancedService {
      * Whether an instance whose turn it is gets the call, as far as its health and weight are concerned.
      *
      * @param instance an instance of any registry
+     * @param offered the instances that the suppliers offer for the call
      * @param idempotent whether the call suits as a trial
-     * @param hasSession whether the instance holds the caller's session, which is worth waiting for
+     * @param hasSession whether the instance holds the caller's session, which other users' calls must not end
      * @return true if it is well, or if this call is its trial
      */
-    public boolean admits(ServiceInstance instance, boolean idempotent, boolean hasSession) {
+    public boolean admits(
+            ServiceInstance instance, List<ServiceInstance> offered, boolean idempotent, boolean hasSession) {
         SelfReport report = SelfReport.of(instance);
         if ((report.unhealthy() && !sick.isPaused())
                 || (report.weight() == 0 && settings.useWeights() && !hasSession)) {
             return false;
         }
-        Address address = Address.of(instance);
-        return sick.admits(address, idempotent, report.failing() && state().believesErrors, nanoTime.getAsLong())
-                || (hasSession && sick.reason(address) == Reason.SLOW);
+        int pool = 31
+                        * (31 * Hints.of(instance).hashCode()
+                                + Address.of(offered.get(0)).hashCode())
+                + offered.size();
+        boolean reportsErrors = report.failing() && state().believesErrors;
+        return sick.admits(Address.of(instance), pool, idempotent, reportsErrors, nanoTime.getAsLong()) || hasSession;
     }
 
     /**

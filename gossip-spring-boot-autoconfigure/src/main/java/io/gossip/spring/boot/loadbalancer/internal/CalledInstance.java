@@ -21,6 +21,7 @@ final class CalledInstance {
     private final Results late = new Results();
     private volatile long lastCall;
     private volatile long gap;
+    private volatile int pool;
     private volatile long lastReturn;
     private volatile long lastInterval = Avoidance.SHORTEST;
 
@@ -34,6 +35,16 @@ final class CalledInstance {
 
     boolean isSick() {
         return avoidance.get() != null;
+    }
+
+    void offeredIn(int pool) {
+        if (this.pool != pool) {
+            this.pool = pool;
+        }
+    }
+
+    boolean sharesPoolWith(CalledInstance other) {
+        return pool == other.pool;
     }
 
     void started(int call, long now) {

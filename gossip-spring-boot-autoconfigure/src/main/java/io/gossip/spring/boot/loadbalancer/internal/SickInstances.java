@@ -11,6 +11,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.DoubleSupplier;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -124,13 +125,15 @@ final class SickInstances {
     /**
      * Whether an instance whose turn it is gets the call: it is not sick, or the call is its trial.
      *
+     * @param pool the same number for instances that are offered for the same calls
      * @param reportsErrors whether the instance says that its calls fail, and most others do not
      */
-    boolean admits(Address address, boolean idempotent, boolean reportsErrors, long now) {
+    boolean admits(Address address, int pool, boolean idempotent, boolean reportsErrors, long now) {
         CalledInstance instance = called.get(address);
         if (instance == null) {
             return true;
         }
+        instance.offeredIn(pool);
         countLateCalls(instance, now);
         if (reportsErrors && !instance.isSick()) {
             judge(instance, Reason.FAILING, true, now);
@@ -234,7 +237,7 @@ final class SickInstances {
         if (avoidance != null) {
             recordOfSick(instance, avoidance, reason, bad, now);
         } else if (bad) {
-            if (instance.results(reason).badAmongLast(PATTERN_LENGTH) > 1) {
+            if (judging && instance.results(reason).badAmongLast(PATTERN_LENGTH) > 1) {
                 order = (int) (random.getAsDouble() * Integer.MAX_VALUE);
             }
             judge(instance, reason, false, now);
@@ -277,8 +280,11 @@ final class SickInstances {
         if (results.run() == 0 || (!reported && results.evidence(0, results.size()) < PROOF)) {
             return false;
         }
+        // Instances that a hint or a filter selects may get slower calls than the others.
         Others others = compare(instance, reason, now);
-        if ((reported && others.count() > 0 && !others.haveBadCalls()) || others.evidenceAgainst(results) >= PROOF) {
+        Others inPool = compare(instance, instance::sharesPoolWith, reason, now);
+        Others peers = inPool.count() > 0 ? inPool : others;
+        if ((reported && peers.count() > 0 && !peers.haveBadCalls()) || peers.evidenceAgainst(results) >= PROOF) {
             return true;
         }
         // A whole zone may be sick. Calls that were never on time are more likely cancelled, which nobody reports.
@@ -289,6 +295,10 @@ final class SickInstances {
     }
 
     private Others compare(CalledInstance instance, Reason reason, long now) {
+        return compare(instance, any -> true, reason, now);
+    }
+
+    private Others compare(CalledInstance instance, Predicate<CalledInstance> with, Reason reason, long now) {
         double[] rates = new double[called.size()];
         int compared = 0;
         int calls = Long.SIZE;
@@ -297,6 +307,7 @@ final class SickInstances {
             // Late calls of the others are counted at their next turn, which may not have come yet.
             int uncounted = reason == Reason.SLOW ? other.open.countOlderThan(latency.lateAfterNanos(), now) : 0;
             if (other != instance
+                    && with.test(other)
                     && !other.isSick()
                     && results.size() + uncounted >= FEWEST_RESULTS
                     && other.idleNanos(now) <= instance.comparableNanos()

@@ -82,7 +82,8 @@ public final class Turns<T> {
         if (inRound == 0 && order != orders.getAsInt()) {
             int next = orders.getAsInt();
             order = next;
-            shift = Math.floorMod(next, size);
+            // A retry of the application expects another instance than the last one. Two instances leave no choice.
+            shift = size == 2 ? Math.floorMod(next, 2) : (shift + Math.floorMod(next, size - 1)) % size;
             offset = shift;
         }
         return (inRound + shift) % size;

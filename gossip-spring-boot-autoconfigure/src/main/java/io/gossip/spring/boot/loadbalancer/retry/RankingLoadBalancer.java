@@ -110,7 +110,10 @@ final class RankingLoadBalancer implements ReactorServiceInstanceLoadBalancer {
                 || Attempts.isIdempotent(call.getHttpMethod().name());
         boolean hasSession = offered.size() == 1 && suppliers.isSticky();
         ServiceInstance next = turns.get()
-                .next(offered, any -> !ranking.overrules(any, offered) && service.admits(any, idempotent, hasSession));
+                .next(
+                        offered,
+                        any -> !ranking.overrules(any, offered)
+                                && service.admits(any, offered, idempotent, hasSession));
         return next != null
                 ? respond(next, request, attempts)
                 : suppliers

@@ -160,7 +160,7 @@ final class Traffic {
             boolean believes =
                     instances.stream().filter(any -> any.reportsErrors).count() <= instances.size() / 2;
             Instance next = turns.next(
-                    near, any -> sick.admits(any.address, idempotent, believes && any.reportsErrors, nanos()));
+                    near, any -> sick.admits(any.address, 0, idempotent, believes && any.reportsErrors, nanos()));
             return next != null
                     ? next
                     : spareTurns.next(instances.stream()

@@ -29,6 +29,7 @@ import org.slf4j.LoggerFactory;
 import org.springframework.cloud.client.ServiceInstance;
 import org.springframework.cloud.client.loadbalancer.LoadBalancerProperties;
 import org.springframework.cloud.loadbalancer.config.LoadBalancerZoneConfig;
+import org.springframework.cloud.loadbalancer.core.HintBasedServiceInstanceListSupplier;
 import org.springframework.cloud.loadbalancer.core.RequestBasedStickySessionServiceInstanceListSupplier;
 import org.springframework.cloud.loadbalancer.core.ServiceInstanceListSupplier;
 import org.springframework.cloud.loadbalancer.core.WeightedServiceInstanceListSupplier;
@@ -162,6 +163,28 @@ class UnwellInstancesTest {
         assertThat(shares(balancer, 100)).containsKey(1);
     }
 
+    /** Instances with ports above 10 are slow. */
+    @Test
+    void doesNotCompareTheInstancesOfAHintWithOthers() {
+        ServiceInstance[] all = {
+            instance(1, Map.of("hint", "pages")),
+            instance(2, Map.of("hint", "pages")),
+            instance(3, Map.of("hint", "pages")),
+            instance(11, Map.of("hint", "reports")),
+            instance(12, Map.of("hint", "reports"))
+        };
+        LoadBalancerClientFactory factory = mock();
+        Balancer balancer = balancer(false, list -> new HintBasedServiceInstanceListSupplier(list, factory), all);
+
+        for (int round = 0; round < 50; round++) {
+            balancer.headers.set("X-SC-LB-Hint", "pages");
+            shares(balancer, 18);
+            balancer.headers.set("X-SC-LB-Hint", "reports");
+            assertThat(shares(balancer, 4)).hasSize(2);
+            assertThat(balancer.service.avoided()).isEmpty();
+        }
+    }
+
     @Test
     void aSickZoneSpillsOver() {
         Balancer balancer = balancer(
@@ -177,7 +200,7 @@ class UnwellInstancesTest {
     }
 
     @Test
-    void aSessionStaysWithASlowInstanceAndLeavesAFailingOne() {
+    void aSessionStaysWithASickInstance() {
         LoadBalancerClientFactory factory = mock();
         when(factory.getProperties(any())).thenReturn(new LoadBalancerProperties());
         Balancer balancer = balancer(
@@ -194,7 +217,7 @@ class UnwellInstancesTest {
         assertThat(shares(balancer, 5)).containsOnlyKeys(1);
 
         failing = 1;
-        assertThat(shares(balancer, 50).get(1)).isLessThan(10);
+        assertThat(shares(balancer, 50)).containsOnlyKeys(1);
     }
 
     private static ServiceInstance weighing(int port, String weight) {
@@ -219,7 +242,7 @@ class UnwellInstancesTest {
                     int port = balancer.choose("GET");
                     Object call = new Object();
                     balancer.service.started(instance(port), call);
-                    balancer.hosts.pass(Duration.ofMillis(port == slow ? 300 : 10));
+                    balancer.hosts.pass(Duration.ofMillis(port == slow || port > 10 ? 300 : 10));
                     balancer.service.ended(instance(port), call, port == failing ? Outcome.FAILED : Outcome.ANSWERED);
                     return port;
                 })
