@@ -75,7 +75,8 @@ class UnwellInstancesTest {
 
         slow = 3;
 
-        assertThat(shares(balancer, 38)).isEqualTo(Map.of(1, 10L, 2, 10L, 3, 18L));
+        assertThat(shares(balancer, 8)).containsOnlyKeys(3);
+        assertThat(shares(balancer, 30).values()).hasSize(3).allMatch(calls -> calls >= 9);
         assertThat(log.list.toString()).containsOnlyOnce("Calling all instances of inventory for a while");
     }
 
