@@ -5,6 +5,7 @@ import io.gossip.spring.boot.internal.AvoidedInstances.Avoided;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -20,6 +21,8 @@ import org.slf4j.event.Level;
 record AvoidanceLog(String service, Map<Address, Avoided> avoided, boolean paused) {
 
     private static final Logger log = LoggerFactory.getLogger("io.gossip.spring.boot.loadbalancer");
+
+    private static final Set<String> ENDED = Set.of(Reason.REFUSING.label(), Reason.SUSPECTED.label());
 
     AvoidanceLog with(Map<Address, Reason> reasons, boolean paused) {
         Map<Address, Avoided> next = new HashMap<>();
@@ -41,8 +44,8 @@ record AvoidanceLog(String service, Map<Address, Avoided> avoided, boolean pause
         }
         avoided.forEach((address, now) -> {
             if (!before.avoided.containsKey(address)) {
-                // The node has its own warning about a member that fails.
-                log.atLevel(now.reason().equals(Reason.SUSPECTED.label()) ? Level.INFO : Level.WARN)
+                // Instances end all the time, and calls do not suffer from that.
+                log.atLevel(ENDED.contains(now.reason()) ? Level.INFO : Level.WARN)
                         .log(
                                 "Avoiding the instance {} of {}: {}",
                                 Printable.of(now.address()),
