@@ -22,6 +22,7 @@
         <module>gossip-simulator</module>
         <module>gossip-spring-boot-autoconfigure</module>
         <module>gossip-spring-boot-starter</module>
+        <module>gossip-agent</module>
         <module>sample-app</module>
         <module>gossip-benchmarks</module>
     </modules>
