@@ -22,7 +22,6 @@ public final class Failover {
     private static final int SLOW = 90;
     private static final int INSTANCES = 3;
     private static final int CALLS_PER_SECOND = 50;
-    private static final int VARIANTS_AT_ONCE = 4;
     private static final long WARM_UP_MILLIS = 5_000;
     private static final int READY_SECONDS = 120;
 
@@ -116,15 +115,16 @@ public final class Failover {
                         .toList();
         variants.forEach(variant -> Results.write(Results.name(variant), List.of()));
         for (int number = 1; number <= tries; number++) {
-            for (int seconds : List.of(QUICK, SLOW)) {
-                List<Variant> alike = variants.stream()
-                        .filter(variant -> variant.seconds == seconds)
-                        .toList();
-                for (int from = 0; from < alike.size(); from += VARIANTS_AT_ONCE) {
-                    measure(alike.subList(from, Math.min(alike.size(), from + VARIANTS_AT_ONCE)), number);
-                }
+            // Tuned registries keep the processor busy, and their short timeouts expire if they have to share it.
+            for (Variant variant : watchedFor(QUICK, variants)) {
+                measure(List.of(variant), number);
             }
+            measure(watchedFor(SLOW, variants), number);
         }
+    }
+
+    private static List<Variant> watchedFor(int seconds, List<Variant> variants) {
+        return variants.stream().filter(variant -> variant.seconds == seconds).toList();
     }
 
     /** All have started before any is measured, because a start takes all processor time there is. */

@@ -13,12 +13,15 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * One instance of a service is sick for 20 s. The balancers take turns, and each goes through all scenarios side by side. Each scenario has its
+ * One instance of a service is sick for 20 s. A few scenarios run side by side, and the balancers take turns in them. Each scenario has its
  * own service and callers, and each instance of a service is in another process.
  */
 public final class Sickness {
 
     static final int RECOVERY_SECONDS = 40;
+
+    /** More would saturate two cores, and make every instance slow. */
+    private static final int SCENARIOS_AT_ONCE = 4;
 
     private static final int CALLS_PER_SECOND = 50;
     private static final long WARM_UP_MILLIS = 10_000;
@@ -105,19 +108,25 @@ public final class Sickness {
         if (!words.isEmpty()) {
             throw new IllegalArgumentException("neither a balancer nor a scenario: " + words);
         }
-        try (Lab lab = new Lab("sick/instances")) {
-            Sickness sickness = new Sickness(lab, scenarios);
-            List<Balancer> peers = balancers.stream()
-                    .filter(balancer -> balancer != Balancer.GOSSIP)
-                    .toList();
-            if (balancers.contains(Balancer.GOSSIP)) {
-                sickness.measure(Balancer.GOSSIP, sickness.startServices(Discovery::gossip));
+        for (int from = 0; from < scenarios.size(); from += SCENARIOS_AT_ONCE) {
+            List<Scenario> batch = scenarios.subList(from, Math.min(scenarios.size(), from + SCENARIOS_AT_ONCE));
+            try (Lab lab = new Lab("sick/" + Results.name(batch.get(0)))) {
+                new Sickness(lab, batch).measure(balancers);
             }
-            if (!peers.isEmpty()) {
-                // Gossip's instances report their own trouble, so the others call instances that do not.
-                List<Service> services = sickness.startServices(() -> () -> Discovery.WITHOUT_GOSSIP);
-                peers.forEach(peer -> sickness.measure(peer, services));
-            }
+        }
+    }
+
+    private void measure(List<Balancer> balancers) {
+        List<Balancer> peers = balancers.stream()
+                .filter(balancer -> balancer != Balancer.GOSSIP)
+                .toList();
+        if (!peers.isEmpty()) {
+            // Gossip's instances report their own trouble, so the others call instances that do not.
+            List<Service> services = startServices(() -> () -> Discovery.WITHOUT_GOSSIP);
+            peers.forEach(peer -> measure(peer, services));
+        }
+        if (balancers.contains(Balancer.GOSSIP)) {
+            measure(Balancer.GOSSIP, startServices(Discovery::gossip));
         }
     }
 
@@ -154,7 +163,7 @@ public final class Sickness {
 
     private void measure(Balancer balancer, List<Service> services) {
         Lab.progress("starting the callers of " + balancer.label);
-        try (Lab own = new Lab("sick/" + Results.name(balancer))) {
+        try (Lab own = new Lab("sick/" + Results.name(scenarios.get(0)) + "/" + Results.name(balancer))) {
             HostProcess host = own.host("callers", balancer.classPath);
             List<Run> runs = new ArrayList<>();
             for (int i = 0; i < scenarios.size(); i++) {
