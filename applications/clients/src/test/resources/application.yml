@@ -32,6 +32,7 @@ spring:
         routes:
           - { id: plain, uri: "lb://plain", predicates: [ Path=/plain/** ] }
           - { id: sticky, uri: "lb://sticky", predicates: [ Path=/sticky/** ] }
+          - { id: missing, uri: "lb://missing", predicates: [ Path=/missing/** ] }
           - { id: ws, uri: "lb:ws://plain", predicates: [ Path=/ws/** ] }
       webmvc:
         trusted-proxies: 127\.0\.0\.1

@@ -3,6 +3,7 @@ package io.gossip.applications.clients;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.gossip.serf.Serf;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -25,7 +26,8 @@ final class Caller implements AutoCloseable {
     private final Map<List<Object>, Sender> senders = new HashMap<>();
 
     Caller(boolean reactive, Retry retry, String seed) {
-        context = new SpringApplicationBuilder(reactive ? ReactiveCaller.class : ServletCaller.class, ChosenPorts.class)
+        context = new SpringApplicationBuilder(
+                        reactive ? ReactiveCaller.class : ServletCaller.class, ChosenPorts.class, OwnAnswers.class)
                 .web(reactive ? WebApplicationType.REACTIVE : WebApplicationType.SERVLET)
                 .profiles(retry == Retry.SPRING_RETRY ? "retry" : "no-retry")
                 .run("--gossip.seeds=" + seed, "--spring.cloud.gateway.server.webflux.enabled=" + reactive);
@@ -46,6 +48,11 @@ final class Caller implements AutoCloseable {
 
     static String gatewayAddress(ApplicationContext context) {
         return "127.0.0.1:" + context.getEnvironment().getProperty("local.server.port");
+    }
+
+    /** Whether this application tells the cluster that it answers with errors. */
+    boolean reportsErrors() {
+        return context.getBean(Serf.class).self().tags().containsKey("gossip-failing");
     }
 
     /** Waits until the services have instances on these ports and on no others. */

@@ -10,6 +10,9 @@ import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.cloud.client.loadbalancer.LoadBalanced;
 import org.springframework.cloud.gateway.server.mvc.config.GatewayMvcProperties;
 import org.springframework.cloud.gateway.server.mvc.filter.HttpHeadersFilter;
+import org.springframework.cloud.gateway.server.mvc.filter.LoadBalancerFilterFunctions;
+import org.springframework.cloud.gateway.server.mvc.handler.GatewayRouterFunctions;
+import org.springframework.cloud.gateway.server.mvc.handler.HandlerFunctions;
 import org.springframework.cloud.gateway.server.mvc.handler.ProxyExchange;
 import org.springframework.cloud.gateway.server.mvc.handler.RestClientProxyExchange;
 import org.springframework.cloud.openfeign.loadbalancer.LoadBalancerFeignRequestTransformer;
@@ -22,6 +25,8 @@ import org.springframework.web.client.RestClient;
 import org.springframework.web.client.RestTemplate;
 import org.springframework.web.client.support.RestClientHttpServiceGroupConfigurer;
 import org.springframework.web.service.registry.ImportHttpServices;
+import org.springframework.web.servlet.function.RouterFunction;
+import org.springframework.web.servlet.function.ServerResponse;
 
 /** An application with the blocking clients and the WebMVC gateway. Each adds a token behind the load balancer. */
 @Configuration(proxyBeanMethods = false)
@@ -87,6 +92,15 @@ class ServletCaller {
             changed.add(Call.HEADER, Call.TOKEN);
             return changed;
         };
+    }
+
+    /** A route in Java code, to a service without instances. */
+    @Bean
+    RouterFunction<ServerResponse> missingService() {
+        return GatewayRouterFunctions.route("missing")
+                .GET("/missing/**", HandlerFunctions.http())
+                .filter(LoadBalancerFilterFunctions.lb("missing"))
+                .build();
     }
 
     /** Lets one gateway stand for five: it sends {@code /plain/JETTY/orders/7} with Jetty's client. */

@@ -19,9 +19,10 @@ final class ServletOutcomes implements Filter, Ordered {
 
     private static final String HANDLER = "org.springframework.web.servlet.HandlerMapping.bestMatchingHandler";
 
-    /** Set on calls that a gateway passes on; their errors are those of other services. */
-    private static final String ROUTED =
-            "org.springframework.cloud.gateway.server.mvc.common.MvcUtils.gatewayRequestUrl";
+    /** The gateway sets the first on a route with a name, and the second when it knows where to pass a call on. */
+    private static final String ROUTE = "GatewayServerMvc.gatewayRouteId";
+
+    private static final String TARGET = "GatewayServerMvc.gatewayRequestUrl";
 
     private final ServedCalls calls;
 
@@ -35,18 +36,23 @@ final class ServletOutcomes implements Filter, Ordered {
         try {
             chain.doFilter(request, response);
         } catch (IOException | ServletException | RuntimeException e) {
-            if (!DisconnectedClientHelper.isClientDisconnectedException(e) && request.getAttribute(ROUTED) == null) {
+            if (!DisconnectedClientHelper.isClientDisconnectedException(e) && !isRouted(request)) {
                 HttpOutcomes.record(calls, HttpServletResponse.SC_INTERNAL_SERVER_ERROR, request.getAttribute(HANDLER));
             }
             throw e;
         }
-        if (request.getAttribute(ROUTED) == null && response instanceof HttpServletResponse http) {
+        if (!isRouted(request) && response instanceof HttpServletResponse http) {
             if (request.isAsyncStarted()) {
                 request.getAsyncContext().addListener(new Completion(http, request.getAttribute(HANDLER)));
             } else {
                 HttpOutcomes.record(calls, http.getStatus(), request.getAttribute(HANDLER));
             }
         }
+    }
+
+    /** The errors of a gateway's routes are those of other services. */
+    private static boolean isRouted(ServletRequest request) {
+        return request.getAttribute(ROUTE) != null || request.getAttribute(TARGET) != null;
     }
 
     /** Before security and the application's filters, which may fail as well. */
