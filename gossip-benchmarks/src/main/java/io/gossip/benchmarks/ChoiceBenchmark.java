@@ -66,7 +66,7 @@ public class ChoiceBenchmark extends MicroBenchmark {
      */
     @Benchmark
     public ServiceInstance chooseAndRecord() {
-        service.version();
+        service.refresh();
         Ranking ranking = service.ranking();
         ServiceInstance chosen = Objects.requireNonNullElse(
                 turns.next(

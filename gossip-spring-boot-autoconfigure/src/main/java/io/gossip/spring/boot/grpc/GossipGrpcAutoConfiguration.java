@@ -45,12 +45,13 @@ public final class GossipGrpcAutoConfiguration {
                 ObjectProvider<Serf> serf) {
             return new GossipNameResolverProvider(
                     () -> client.getIfAvailable(() -> new GossipDiscoveryClient(catalog.getObject())),
-                    () -> properties.getObject().loadbalancer().avoidSuspected(),
+                    () -> properties.getObject().loadbalancer(),
                     member -> {
                         if (properties.getObject().loadbalancer().learnFromCalls()) {
                             serf.getObject().probeNow(member);
                         }
-                    });
+                    },
+                    System::nanoTime);
         }
     }
 
@@ -65,9 +66,9 @@ public final class GossipGrpcAutoConfiguration {
                 GossipNameResolverProvider provider, GossipProperties properties) {
             return (target, channel) -> {
                 channel.setNameResolverArg(GossipNameResolverProvider.OWNER, provider);
-                if (properties.loadbalancer().avoidSick()) {
-                    LastCalls calls = new LastCalls(System::nanoTime);
-                    channel.setNameResolverArg(LastCalls.KEY, calls).intercept(calls);
+                if (properties.loadbalancer().learnFromCalls()) {
+                    ChannelCalls calls = new ChannelCalls();
+                    channel.setNameResolverArg(ChannelCalls.KEY, calls).intercept(calls);
                 }
             };
         }

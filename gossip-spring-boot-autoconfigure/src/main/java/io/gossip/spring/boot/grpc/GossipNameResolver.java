@@ -1,7 +1,6 @@
 package io.gossip.spring.boot.grpc;
 
 import io.gossip.spring.boot.discovery.GossipServiceInstance;
-import io.gossip.spring.boot.discovery.PreferredInstances;
 import io.gossip.spring.boot.internal.SelfReport;
 import io.grpc.EquivalentAddressGroup;
 import io.grpc.NameResolver;
@@ -14,16 +13,15 @@ import java.net.SocketAddress;
 import java.net.UnknownHostException;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.HashMap;
-import java.util.LinkedHashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.springframework.cloud.client.ServiceInstance;
@@ -33,9 +31,8 @@ import org.springframework.cloud.client.discovery.DiscoveryClient;
  * Resolves the addresses of one service for one gRPC channel, initially and whenever a service has changed.
  *
  * <p>The port is read from the instance's metadata {@value #PORT}. Instances without it are not called, because their
- * own port may be that of a web server. Instances that have probably failed are left out while
- * {@linkplain PreferredInstances enough others remain}, and so are {@linkplain SickInstances sick ones}. Instances
- * that take only calls with a hint are never called, because a channel has none.
+ * own port may be that of a web server. Instances that take only calls with a hint are never called, because a
+ * channel has none. {@link ChannelInstances} chooses among the rest.
  *
  * <p>Instances are looked up on a thread that may block, because other registries and DNS may block. Everything else
  * runs in the channel's synchronization context.
@@ -51,8 +48,8 @@ final class GossipNameResolver extends NameResolver {
      */
     static final int MOST_PROBES = 10;
 
-    /** How often the resolver looks whether the error of an avoided instance is {@linkplain LastCalls#MEMORY forgotten}. */
-    private static final int TRIAL_CHECK_SECONDS = 5;
+    /** How often the resolver looks whether an instance that it has left out is due for a trial. */
+    private static final int TRIAL_CHECK_SECONDS = 1;
 
     /**
      * Replaces addresses that must no longer be called. Neither an error nor an empty list does that: with
@@ -65,19 +62,17 @@ final class GossipNameResolver extends NameResolver {
     /**
      * The result of a lookup.
      *
-     * @param addresses the addresses to call, or why there are none
-     * @param instances the instances to call, whether or not their hosts can be resolved
+     * @param addresses the addresses of the instances that can be called, or why there are none
+     * @param instances the instances that offer gRPC, whether or not their hosts can be resolved
      * @param certain false if the instances could not be looked up
-     * @param withTrial whether an instance is failing, and has to be tried again later
      */
     private record Answer(
-            StatusOr<List<EquivalentAddressGroup>> addresses,
+            StatusOr<Map<ServiceInstance, EquivalentAddressGroup>> addresses,
             List<ServiceInstance> instances,
-            boolean certain,
-            boolean withTrial) {
+            boolean certain) {
 
         static Answer none(String why, @Nullable Throwable cause) {
-            return new Answer(unavailable(why, cause), List.of(), cause == null, false);
+            return new Answer(unavailable(why, cause), List.of(), cause == null);
         }
 
         boolean withdrawsAnyOf(List<ServiceInstance> others) {
@@ -94,19 +89,22 @@ final class GossipNameResolver extends NameResolver {
     private final String authority;
     private final String service;
     private final DiscoveryClient client;
-    private final Predicate<ServiceInstance> avoided;
+    private final ChannelInstances instances;
     private final Consumer<String> probe;
     private final SynchronizationContext channel;
     private final Executor blocking;
     private final Consumer<GossipNameResolver> whenShutDown;
     private final Args args;
-    private final LastCalls lastCalls;
-    private final SickInstances sick;
+    private final @Nullable ChannelCalls calls;
+    private final AtomicBoolean choiceIsDue = new AtomicBoolean();
 
     private @Nullable Listener2 listener;
     private long asked;
     private long answered;
-    private @Nullable String reported;
+
+    /** The addresses that gRPC was last given, or the reason why there are none; null if it needs an answer. */
+    private @Nullable Object reported;
+
     private SynchronizationContext.@Nullable ScheduledHandle trial;
 
     /** The instances behind the addresses that gRPC has. */
@@ -118,7 +116,7 @@ final class GossipNameResolver extends NameResolver {
      * @param authority the name of the service, encoded for a URI
      * @param service the name of the service, as registered
      * @param client looks up the instances
-     * @param avoided whether an instance is left out while enough others remain
+     * @param instances chooses among them
      * @param probe probes the member with the given name
      * @param args the channel's threads, and the results of its calls if they are recorded
      * @param whenShutDown called when the channel needs no more addresses
@@ -127,21 +125,19 @@ final class GossipNameResolver extends NameResolver {
             String authority,
             String service,
             DiscoveryClient client,
-            Predicate<ServiceInstance> avoided,
+            ChannelInstances instances,
             Consumer<String> probe,
             Args args,
             Consumer<GossipNameResolver> whenShutDown) {
         this.authority = authority;
         this.service = service;
         this.client = client;
-        this.avoided = avoided;
+        this.instances = instances;
         this.probe = probe;
         this.args = args;
         this.channel = args.getSynchronizationContext();
         this.blocking = Objects.requireNonNull(args.getOffloadExecutor());
-        this.lastCalls =
-                Objects.requireNonNullElseGet(args.getArg(LastCalls.KEY), () -> new LastCalls(System::nanoTime));
-        this.sick = new SickInstances(service);
+        this.calls = args.getArg(ChannelCalls.KEY);
         this.whenShutDown = whenShutDown;
     }
 
@@ -153,7 +149,9 @@ final class GossipNameResolver extends NameResolver {
     @Override
     public void start(Listener2 listener) {
         this.listener = listener;
-        lastCalls.watch(Set.of(), this::servicesChanged);
+        if (calls != null) {
+            calls.recordIn(instances, this::chooseSoon);
+        }
         ask();
     }
 
@@ -189,21 +187,50 @@ final class GossipNameResolver extends NameResolver {
             return;
         }
         answered = question;
-        if (answer.withTrial && (trial == null || !trial.isPending())) {
-            trial = channel.schedule(
-                    this::ask, TRIAL_CHECK_SECONDS, TimeUnit.SECONDS, args.getScheduledExecutorService());
-        }
         if (answer.addresses.hasValue()) {
-            given = answer.instances;
-        } else if (answer.withdrawsAnyOf(given)) {
+            instances.list(answer.addresses.getValue());
+            choose();
+            return;
+        }
+        if (answer.withdrawsAnyOf(given)) {
             given = List.of();
+            instances.list(Map.of());
             report(listener, StatusOr.fromValue(List.of(NOWHERE)));
         }
-        String missing = missing(answer.addresses);
-        if (missing == null || !missing.equals(reported)) {
-            report(listener, answer.addresses);
+        Status why = answer.addresses.getStatus();
+        // If only a change of this service can help, the reason is not repeated: gRPC logs a warning each time.
+        String lasting = why.getCause() == null ? why.getDescription() : null;
+        if (lasting == null || !lasting.equals(reported)) {
+            report(listener, StatusOr.fromStatus(why));
         }
-        reported = missing;
+        reported = lasting;
+    }
+
+    /** Called when a call ends, on a thread that may hold a lock of its transport. */
+    private void chooseSoon() {
+        if (choiceIsDue.compareAndSet(false, true)) {
+            blocking.execute(() -> channel.execute(() -> {
+                choiceIsDue.set(false);
+                choose();
+            }));
+        }
+    }
+
+    /** Does not repeat the same addresses, because gRPC's outlier detection then forgets what it has counted. */
+    private void choose() {
+        ChannelInstances.Choice choice = instances.choose();
+        if (listener == null || choice.instances().isEmpty()) {
+            return;
+        }
+        given = choice.instances();
+        if (choice.leavesOutSome() && calls != null && (trial == null || !trial.isPending())) {
+            trial = channel.schedule(
+                    this::choose, TRIAL_CHECK_SECONDS, TimeUnit.SECONDS, args.getScheduledExecutorService());
+        }
+        if (!choice.addresses().equals(reported)) {
+            reported = choice.addresses();
+            report(listener, StatusOr.fromValue(choice.addresses()));
+        }
     }
 
     private static void report(Listener2 listener, StatusOr<List<EquivalentAddressGroup>> addresses) {
@@ -211,19 +238,12 @@ final class GossipNameResolver extends NameResolver {
                 ResolutionResult.newBuilder().setAddressesOrError(addresses).build());
     }
 
-    /**
-     * The reason why there is no address, if only a change of this service can fix it. It is not reported again when
-     * other services change, because gRPC logs a warning each time.
-     */
-    private static @Nullable String missing(StatusOr<?> addresses) {
-        return addresses.hasValue() || addresses.getStatus().getCause() != null
-                ? null
-                : addresses.getStatus().getDescription();
-    }
-
     @Override
     public void shutdown() {
         listener = null;
+        if (calls != null) {
+            calls.stopRecording();
+        }
         if (trial != null) {
             trial.cancel();
         }
@@ -231,20 +251,20 @@ final class GossipNameResolver extends NameResolver {
     }
 
     private Answer lookUp() {
-        List<ServiceInstance> instances;
+        List<ServiceInstance> all;
         try {
-            instances = client.getInstances(service);
+            all = client.getInstances(service);
         } catch (RuntimeException failure) {
             return Answer.none("The instances of the service '" + service + "' could not be looked up", failure);
         }
-        if (instances.isEmpty()) {
+        if (all.isEmpty()) {
             return Answer.none(
                     "No instance of the service '" + service
                             + "' is known. Check the name, and whether its instances are members of the same cluster",
                     null);
         }
-        List<ServiceInstance> open = instances.stream()
-                .filter(instance -> !SelfReport.of(instance).hintedOnly())
+        List<ServiceInstance> open = all.stream()
+                .filter(instance -> !SelfReport.isHintedOnly(instance))
                 .toList();
         if (open.isEmpty()) {
             return Answer.none("All instances of the service '" + service + "' take only calls with a hint", null);
@@ -252,46 +272,23 @@ final class GossipNameResolver extends NameResolver {
         List<ServiceInstance> callable = open.stream()
                 .filter(instance -> port(instance.getMetadata()) > 0)
                 .toList();
-        Set<ServiceInstance> failing = failing(callable);
-        List<ServiceInstance> preferred =
-                sick.leaveOut(PreferredInstances.of(callable, avoided), callable.size(), avoided, failing::contains);
-        return new Answer(addresses(preferred), preferred, true, !failing.isEmpty());
+        return new Answer(addresses(callable), callable, true);
     }
 
-    /** The instances that report errors, and whose last call from this channel has failed. */
-    private Set<ServiceInstance> failing(List<ServiceInstance> instances) {
-        Map<SocketAddress, ServiceInstance> reporting = new HashMap<>();
-        for (ServiceInstance instance : instances) {
-            if (SelfReport.of(instance).failing()) {
-                try {
-                    socketAddresses(instance.getHost(), port(instance.getMetadata()))
-                            .forEach(address -> reporting.put(address, instance));
-                } catch (UnknownHostException unknown) {
-                    // It is not called anyway.
-                }
-            }
-        }
-        // Watch first, so that no error falls between the two steps.
-        lastCalls.watch(reporting.keySet(), this::servicesChanged);
-        return reporting.keySet().stream()
-                .filter(lastCalls::failed)
-                .map(reporting::get)
-                .collect(Collectors.toSet());
-    }
-
-    private StatusOr<List<EquivalentAddressGroup>> addresses(List<ServiceInstance> preferred) {
-        Set<EquivalentAddressGroup> addresses = new LinkedHashSet<>();
+    private StatusOr<Map<ServiceInstance, EquivalentAddressGroup>> addresses(List<ServiceInstance> callable) {
+        Map<ServiceInstance, EquivalentAddressGroup> addresses = new LinkedHashMap<>();
         UnknownHostException unknownHost = null;
-        for (ServiceInstance instance : preferred) {
+        for (ServiceInstance instance : callable) {
             try {
-                addresses.add(
+                addresses.put(
+                        instance,
                         new EquivalentAddressGroup(socketAddresses(instance.getHost(), port(instance.getMetadata()))));
             } catch (UnknownHostException unknown) {
                 unknownHost = unknown;
             }
         }
         if (!addresses.isEmpty()) {
-            return StatusOr.fromValue(List.copyOf(addresses));
+            return StatusOr.fromValue(addresses);
         }
         return unknownHost != null
                 ? unavailable("No host of the service '" + service + "' can be resolved", unknownHost)
@@ -301,7 +298,7 @@ final class GossipNameResolver extends NameResolver {
                         null);
     }
 
-    private static StatusOr<List<EquivalentAddressGroup>> unavailable(String why, @Nullable Throwable cause) {
+    private static <T> StatusOr<T> unavailable(String why, @Nullable Throwable cause) {
         return StatusOr.fromStatus(Status.UNAVAILABLE.withDescription(why).withCause(cause));
     }
 

@@ -1,6 +1,6 @@
 package io.gossip.spring.boot.grpc;
 
-import io.gossip.spring.boot.discovery.PreferredInstances;
+import io.gossip.spring.boot.GossipProperties;
 import io.gossip.spring.boot.internal.ReportsChangedEvent;
 import io.grpc.NameResolver;
 import io.grpc.NameResolverProvider;
@@ -8,8 +8,8 @@ import io.grpc.NameResolverRegistry;
 import java.net.URI;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.DisposableBean;
@@ -41,7 +41,8 @@ final class GossipNameResolverProvider extends NameResolverProvider
     private static final int PRIORITY = 4;
 
     private final Supplier<DiscoveryClient> client;
-    private final BooleanSupplier avoidSuspected;
+    private final Supplier<GossipProperties.Loadbalancer> settings;
+    private final LongSupplier nanoTime;
     private final Consumer<String> probe;
     private final Set<GossipNameResolver> resolvers = ConcurrentHashMap.newKeySet();
 
@@ -49,13 +50,18 @@ final class GossipNameResolverProvider extends NameResolverProvider
      * Creates a provider.
      *
      * @param client supplies the discovery client when the first channel is built
-     * @param avoidSuspected whether to leave out suspected instances; evaluated for each channel
+     * @param settings what to avoid; evaluated for each channel
      * @param probe probes the member with the given name, because it may be the one that has refused a connection
+     * @param nanoTime the clock
      */
     GossipNameResolverProvider(
-            Supplier<DiscoveryClient> client, BooleanSupplier avoidSuspected, Consumer<String> probe) {
+            Supplier<DiscoveryClient> client,
+            Supplier<GossipProperties.Loadbalancer> settings,
+            Consumer<String> probe,
+            LongSupplier nanoTime) {
         this.client = SingletonSupplier.of(client);
-        this.avoidSuspected = avoidSuspected;
+        this.settings = settings;
+        this.nanoTime = nanoTime;
         this.probe = probe;
     }
 
@@ -79,11 +85,12 @@ final class GossipNameResolverProvider extends NameResolverProvider
     }
 
     private NameResolver resolver(URI target, NameResolver.Args args) {
+        String service = service(target.getSchemeSpecificPart());
         GossipNameResolver resolver = new GossipNameResolver(
                 service(target.getRawSchemeSpecificPart()),
-                service(target.getSchemeSpecificPart()),
+                service,
                 client.get(),
-                avoidSuspected.getAsBoolean() ? PreferredInstances::isSuspected : instance -> false,
+                new ChannelInstances(service, settings.get(), nanoTime),
                 probe,
                 args,
                 resolvers::remove);

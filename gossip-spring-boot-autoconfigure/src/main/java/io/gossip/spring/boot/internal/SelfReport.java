@@ -34,17 +34,6 @@ public record SelfReport(boolean unhealthy, boolean failing, int warmth, int wei
     public static final SelfReport NONE = new SelfReport(false, false, 100, 1, false);
 
     /**
-     * Reads the report of an instance.
-     *
-     * @param instance an instance of any registry
-     * @return its report
-     */
-    public static SelfReport of(ServiceInstance instance) {
-        Map<String, String> metadata = instance.getMetadata();
-        return metadata == null ? NONE : of(metadata);
-    }
-
-    /**
      * Reads a report.
      *
      * @param metadata the metadata of an instance, or the tags of a member
@@ -54,9 +43,49 @@ public record SelfReport(boolean unhealthy, boolean failing, int warmth, int wei
         return new SelfReport(
                 isTrue(metadata.get(UNHEALTHY)),
                 isTrue(metadata.get(FAILING)),
-                number(metadata.get(WARMTH), 1, 100, NONE.warmth),
-                number(metadata.get(WEIGHT), 0, Integer.MAX_VALUE, NONE.weight),
+                warmth(metadata.get(WARMTH)),
+                weight(metadata.get(WEIGHT)),
                 isTrue(metadata.get(HINTED_ONLY)));
+    }
+
+    /**
+     * Reads only {@link #unhealthy}.
+     *
+     * @param instance an instance of any registry
+     * @return whether its health check fails
+     */
+    public static boolean isUnhealthy(ServiceInstance instance) {
+        return isTrue(value(instance, UNHEALTHY));
+    }
+
+    /**
+     * Reads only {@link #failing}.
+     *
+     * @param instance an instance of any registry
+     * @return whether it answers its calls with errors
+     */
+    public static boolean isFailing(ServiceInstance instance) {
+        return isTrue(value(instance, FAILING));
+    }
+
+    /**
+     * Reads only {@link #warmth}.
+     *
+     * @param instance an instance of any registry
+     * @return from 1 to 100
+     */
+    public static int warmthOf(ServiceInstance instance) {
+        return warmth(value(instance, WARMTH));
+    }
+
+    /**
+     * Reads only {@link #weight}.
+     *
+     * @param instance an instance of any registry
+     * @return 0 or more
+     */
+    public static int weightOf(ServiceInstance instance) {
+        return weight(value(instance, WEIGHT));
     }
 
     /**
@@ -66,8 +95,20 @@ public record SelfReport(boolean unhealthy, boolean failing, int warmth, int wei
      * @return whether it takes only calls whose hint asks for it
      */
     public static boolean isHintedOnly(ServiceInstance instance) {
+        return isTrue(value(instance, HINTED_ONLY));
+    }
+
+    private static @Nullable String value(ServiceInstance instance, String key) {
         Map<String, String> metadata = instance.getMetadata();
-        return metadata != null && isTrue(metadata.get(HINTED_ONLY));
+        return metadata == null ? null : metadata.get(key);
+    }
+
+    private static int warmth(@Nullable String value) {
+        return number(value, 1, 100, NONE.warmth);
+    }
+
+    private static int weight(@Nullable String value) {
+        return number(value, 0, Integer.MAX_VALUE, NONE.weight);
     }
 
     private static boolean isTrue(@Nullable String value) {

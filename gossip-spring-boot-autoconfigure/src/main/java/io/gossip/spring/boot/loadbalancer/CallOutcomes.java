@@ -4,8 +4,11 @@ import io.gossip.spring.boot.discovery.GossipServiceInstance;
 import io.gossip.spring.boot.loadbalancer.internal.Address;
 import io.gossip.spring.boot.loadbalancer.internal.Connectivity;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.springframework.cloud.client.ServiceInstance;
 import org.springframework.cloud.client.loadbalancer.CompletionContext;
 import org.springframework.cloud.client.loadbalancer.LoadBalancerLifecycle;
@@ -21,6 +24,7 @@ final class CallOutcomes implements LoadBalancerLifecycle<Object, Object, Servic
     private final Connectivity connectivity;
     private final Function<String, List<ServiceInstance>> members;
     private final Consumer<String> probe;
+    private final Map<String, ListCache<Map<Address, ServiceInstance>>> byService = new ConcurrentHashMap<>();
 
     /**
      * Creates the listener.
@@ -79,12 +83,13 @@ final class CallOutcomes implements LoadBalancerLifecycle<Object, Object, Servic
         if (instance instanceof GossipServiceInstance || instance.getServiceId() == null) {
             return instance;
         }
-        Address address = Address.of(instance);
-        for (ServiceInstance known : members.apply(instance.getServiceId())) {
-            if (address.equals(Address.of(known))) {
-                return known;
-            }
-        }
-        return instance;
+        return byService
+                .computeIfAbsent(instance.getServiceId(), service -> new ListCache<>(CallOutcomes::byAddress))
+                .of(members.apply(instance.getServiceId()))
+                .getOrDefault(Address.of(instance), instance);
+    }
+
+    private static Map<Address, ServiceInstance> byAddress(List<ServiceInstance> instances) {
+        return instances.stream().collect(Collectors.toMap(Address::of, instance -> instance, (first, other) -> first));
     }
 }

@@ -1,6 +1,7 @@
 package io.gossip.spring.boot.loadbalancer;
 
 import io.gossip.spring.boot.loadbalancer.internal.BalancedService;
+import io.gossip.spring.boot.loadbalancer.internal.RankedLookups;
 import io.gossip.spring.boot.loadbalancer.internal.Ranking;
 import java.util.List;
 import org.springframework.cloud.client.ServiceInstance;
@@ -44,7 +45,7 @@ public final class PreferredInstanceListSupplier extends DelegatingServiceInstan
     }
 
     private void select(List<ServiceInstance> all, SynchronousSink<List<ServiceInstance>> result) {
-        Ranking ofCall = Ranking.in(result.contextView());
-        result.next(ofCall != null ? ofCall.best(all) : best.of(all, service.version()));
+        Ranking ofCall = RankedLookups.rankingIn(result.contextView());
+        result.next(ofCall != null ? ofCall.best(all) : best.of(all, service.refresh()));
     }
 }

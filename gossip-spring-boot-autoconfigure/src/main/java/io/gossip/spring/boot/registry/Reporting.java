@@ -58,7 +58,7 @@ final class Reporting implements Timer {
         if (!settings.warmUp().isZero() && !registration.firstOffer().isDone()) {
             reporter.warmUp(settings.warmUp(), registration.firstOffer());
         }
-        // In an application's tests nobody would hear the result, and the checks would call its mocks.
+        // In an application's tests no caller would hear the result, and the checks would call its mocks.
         if (health != null) {
             reporter.watchHealth(() -> registration.node().isConnected()
                     ? CompletableFuture.supplyAsync(health, checks)

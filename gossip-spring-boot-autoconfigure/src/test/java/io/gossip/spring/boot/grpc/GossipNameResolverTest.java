@@ -7,9 +7,14 @@ import static org.mockito.ArgumentMatchers.eq;
 import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.when;
 
+import io.gossip.spring.boot.GossipProperties.Loadbalancer;
 import io.gossip.spring.boot.discovery.GossipServiceInstance;
 import io.gossip.spring.boot.internal.SelfReport;
+import io.grpc.Attributes;
+import io.grpc.ClientStreamTracer;
 import io.grpc.EquivalentAddressGroup;
+import io.grpc.Grpc;
+import io.grpc.Metadata;
 import io.grpc.NameResolver;
 import io.grpc.Status;
 import io.grpc.StatusOr;
@@ -19,8 +24,11 @@ import java.net.URI;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
@@ -38,16 +46,19 @@ class GossipNameResolverTest {
     private final List<String> asked = new ArrayList<>();
     private List<ServiceInstance> instances = List.of();
     private final List<String> probed = new ArrayList<>();
-    private boolean avoidSuspected = true;
+    private Loadbalancer settings = new Loadbalancer(true, true, true);
     private final Deque<Runnable> blocking = new ArrayDeque<>();
     private final List<StatusOr<List<EquivalentAddressGroup>>> answers = new ArrayList<>();
 
     private long now;
-    private final LastCalls lastCalls = new LastCalls(() -> now);
+    private final ChannelCalls calls = new ChannelCalls();
+    private final Map<Integer, Status> results = new HashMap<>();
+    private final Set<Integer> slow = new HashSet<>();
+    private int turn;
     private final Deque<Runnable> timers = new ArrayDeque<>();
 
     private final GossipNameResolverProvider provider =
-            new GossipNameResolverProvider(Services::new, () -> avoidSuspected, probed::add);
+            new GossipNameResolverProvider(Services::new, () -> settings, probed::add, () -> now);
 
     @Test
     void returnsOnlyInstancesWithAValidGrpcPort() {
@@ -94,7 +105,7 @@ class GossipNameResolverTest {
         assertThat(addresses()).containsExactly("10.0.0.3:9090");
 
         instances = List.of(one, suspected);
-        avoidSuspected = false;
+        settings = new Loadbalancer(false, true, true);
         start("gossip:///billing");
         assertThat(addresses()).containsExactly("10.0.0.1:9090", "10.0.0.3:9090");
     }
@@ -125,88 +136,161 @@ class GossipNameResolverTest {
     void avoidsAnInstanceThatReportsErrorsOnlyAfterAnErrorOfItsOwn() {
         instances = List.of(reporting(1, SelfReport.FAILING), member(2));
         startWithResults();
-        ended(1, Status.NOT_FOUND);
-        ended(2, Status.INTERNAL);
-        heartbeat();
-        assertThat(addresses()).hasSize(2);
+        for (Status harmless : List.of(Status.OK, Status.NOT_FOUND, Status.CANCELLED)) {
+            results.put(1, harmless);
+            assertThat(shares(20)).isEqualTo(Map.of(1, 10, 2, 10));
+        }
 
-        ended(1, Status.INTERNAL);
-        assertThat(addresses()).containsExactly("10.0.0.2:9090");
+        results.put(1, Status.DEADLINE_EXCEEDED);
+        assertThat(shares(100)).containsEntry(1, 1);
 
+        results.clear();
         instances = List.of(member(1), member(2));
         heartbeat();
-        assertThat(addresses()).hasSize(2);
+        assertThat(shares(100)).containsEntry(1, 50);
+        assertThat(timers).isEmpty();
+    }
 
-        ended(1, Status.OK);
+    /** The channel's order of turns is fixed, so one instance may get all calls of a kind that is bad anywhere. */
+    @Test
+    void doesNotAvoidAnInstanceWithoutItsReport() {
+        instances = List.of(member(1), member(2), member(3), member(4));
+        startWithResults();
+        results.put(1, Status.INTERNAL);
+        slow.add(2);
+
+        assertThat(shares(200).values()).containsOnly(50);
+    }
+
+    @Test
+    void ignoresReportsOfErrorsIfAskedTo() {
+        settings = new Loadbalancer(true, true, true, false, false);
         instances = List.of(reporting(1, SelfReport.FAILING), member(2));
-        heartbeat();
-        assertThat(addresses()).hasSize(2);
+        startWithResults();
+        results.put(1, Status.INTERNAL);
+
+        assertThat(shares(100)).containsEntry(1, 50);
     }
 
     @Test
     void triesAFailingInstanceAgainAlthoughItsReportStays() {
         instances = List.of(reporting(1, SelfReport.FAILING), member(2));
         startWithResults();
-        ended(1, Status.UNKNOWN);
+        shares(20);
+        results.put(1, Status.UNKNOWN);
 
-        pass(15);
-        assertThat(addresses()).hasSize(1);
-        pass(5);
+        assertThat(shares(6_000).get(1)).as("calls in a minute").isBetween(3, 13);
+
+        results.clear();
+        shares(2_200);
+        assertThat(shares(100)).containsEntry(1, 50);
+    }
+
+    @Test
+    void aTrialLastsUntilACallHasEnded() {
+        instances = List.of(reporting(1, SelfReport.FAILING), member(2), member(3));
+        startWithResults();
+        shares(30);
+        results.put(1, Status.UNKNOWN);
+        shares(3);
         assertThat(addresses()).hasSize(2);
-        assertThat(timers).isEmpty();
 
-        ended(1, Status.UNKNOWN);
-        assertThat(addresses()).hasSize(1);
+        pass(21_000);
+        heartbeat();
+
+        assertThat(addresses()).hasSize(3);
+        assertThat(shares(100)).containsEntry(1, 1);
     }
 
     @Test
     void neverAvoidsMoreThanHalfForErrors() {
-        instances = List.of(reporting(1, SelfReport.FAILING), reporting(2, SelfReport.FAILING), member(3));
-        startWithResults();
-        ended(1, Status.UNKNOWN);
-        assertThat(addresses()).hasSize(2);
-        ended(2, Status.UNKNOWN);
-        assertThat(addresses()).hasSize(3);
-
         instances = List.of(reporting(1, SelfReport.FAILING), reporting(2, SelfReport.UNHEALTHY), member(3));
-        heartbeat();
-        assertThat(addresses()).containsExactly("10.0.0.1:9090", "10.0.0.3:9090");
+        startWithResults();
+        shares(20);
+        results.put(1, Status.UNKNOWN);
+
+        assertThat(shares(100)).isEqualTo(Map.of(1, 50, 3, 50));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void callsUnhealthyInstancesForAWhileIfTheRestCannotCope(boolean failing) {
+        instances = List.of(reporting(1, SelfReport.UNHEALTHY), reporting(2, SelfReport.UNHEALTHY), member(3));
+        startWithResults();
+        shares(50);
+
+        if (failing) {
+            results.put(3, Status.UNAVAILABLE);
+        } else {
+            slow.add(3);
+        }
+        assertThat(shares(8)).containsOnlyKeys(3);
+        assertThat(shares(3)).containsOnlyKeys(1, 2, 3);
+
+        results.clear();
+        slow.clear();
+        shares(2_000);
+        assertThat(shares(10)).containsOnlyKeys(3);
     }
 
     @Test
-    void aFailingInstanceIsNotTheHealthyOneThatRemains() {
-        instances = List.of(reporting(1, SelfReport.FAILING), reporting(2, SelfReport.UNHEALTHY));
-        startWithResults();
-        ended(1, Status.UNKNOWN);
+    void repeatsTheSameAddressesOnlyOnRefresh() {
+        instances = List.of(member(1));
+        NameResolver resolver = start("gossip:///billing");
+        heartbeat();
+        assertThat(answers).hasSize(1);
 
-        assertThat(addresses()).containsExactly("10.0.0.2:9090");
+        resolver.refresh();
+        runBlocking();
+        assertThat(answers).hasSize(2);
     }
 
     private void startWithResults() {
         ScheduledExecutorService scheduler = mock();
-        when(scheduler.schedule(any(Runnable.class), eq(5L), eq(TimeUnit.SECONDS)))
+        when(scheduler.schedule(any(Runnable.class), eq(1L), eq(TimeUnit.SECONDS)))
                 .thenAnswer(call -> {
                     timers.add(call.getArgument(0));
                     return mock(ScheduledFuture.class);
                 });
-        NameResolver.Args args = args().setArg(LastCalls.KEY, lastCalls)
+        NameResolver.Args args = args().setArg(ChannelCalls.KEY, calls)
                 .setScheduledExecutorService(scheduler)
                 .build();
         provider.newNameResolver(URI.create("gossip:///billing"), args).start(new Answers());
         runBlocking();
     }
 
-    private void pass(int seconds) {
-        for (int passed = 0; passed < seconds; passed += 5) {
-            now += TimeUnit.SECONDS.toNanos(5);
-            timers.remove().run();
+    /** Calls the current addresses in turn, and counts the calls by the number of their instance. */
+    private Map<Integer, Integer> shares(int count) {
+        Map<Integer, Integer> shares = new HashMap<>();
+        for (int call = 0; call < count; call++) {
+            List<EquivalentAddressGroup> groups =
+                    answers.get(answers.size() - 1).getValue();
+            InetSocketAddress address = (InetSocketAddress)
+                    groups.get(turn++ % groups.size()).getAddresses().get(0);
+            int number = address.getAddress().getAddress()[3];
+            ClientStreamTracer attempt = calls.newClientStreamTracer(
+                    ClientStreamTracer.StreamInfo.newBuilder().build(), new Metadata());
+            attempt.streamCreated(
+                    Attributes.newBuilder()
+                            .set(Grpc.TRANSPORT_ATTR_REMOTE_ADDR, address)
+                            .build(),
+                    new Metadata());
+            pass(slow.contains(number) ? 300 : 10);
+            attempt.streamClosed(results.getOrDefault(number, Status.OK));
             runBlocking();
+            shares.merge(number, 1, Integer::sum);
         }
+        return shares;
     }
 
-    private void ended(int number, Status status) {
-        lastCalls.ended(new InetSocketAddress("10.0.0." + number, 9090), status);
-        runBlocking();
+    /** Runs a timer at each full second. */
+    private void pass(int millis) {
+        for (int passed = 0; passed < millis; passed += 10) {
+            now += TimeUnit.MILLISECONDS.toNanos(10);
+            if (now % TimeUnit.SECONDS.toNanos(1) == 0 && !timers.isEmpty()) {
+                timers.remove().run();
+            }
+        }
     }
 
     private static ServiceInstance reporting(int number, String report) {
@@ -355,8 +439,9 @@ class GossipNameResolverTest {
                 () -> {
                     throw new AssertionError("another context");
                 },
-                () -> true,
-                probed::add);
+                () -> settings,
+                probed::add,
+                () -> now);
 
         NameResolver resolver = oldest.newNameResolver(
                 URI.create("gossip:///billing"),

@@ -89,13 +89,11 @@ class VirtualMembersTest {
         Serf member = members.add("inventory", "http://10.0.0.1:8080");
 
         members.makeUnhealthy(member);
-        assertThat(discovery.getInstances("inventory"))
-                .singleElement()
-                .matches(instance -> SelfReport.of(instance).unhealthy());
+        assertThat(discovery.getInstances("inventory")).singleElement().matches(SelfReport::isUnhealthy);
 
         members.makeHealthy(member);
         assertThat(discovery.getInstances("inventory"))
-                .extracting(SelfReport::of)
+                .extracting(instance -> SelfReport.of(instance.getMetadata()))
                 .containsExactly(SelfReport.NONE);
     }
 

@@ -27,15 +27,16 @@ import org.springframework.cloud.client.ServiceInstance;
 public final class BalancedService {
 
     /**
-     * What was derived from one list of members and one {@link #version}.
+     * What was derived from one list of members and one version.
      *
-     * @param believesErrors false if most instances report errors, which then have a common cause
+     * @param believesErrors whether reports of errors count; not if most instances report them, which then have a common cause
      */
     private record State(List<ServiceInstance> members, long version, boolean believesErrors, AvoidanceLog log) {}
 
     private final String name;
     private final GossipProperties.Loadbalancer settings;
-    private final Connectivity connectivity;
+    private final Predicate<ServiceInstance> refusing;
+    private final LongSupplier versionOfRefusing;
     private final Supplier<List<ServiceInstance>> members;
     private final LongSupplier nanoTime;
     private final SickInstances sick;
@@ -44,25 +45,52 @@ public final class BalancedService {
     private final AtomicReference<State> state;
     private final LongAdder repeated = new LongAdder();
 
+    /**
+     * Creates the knowledge of a client that finds out by itself which instances refuse connections.
+     *
+     * @param name the name of the service in the log
+     * @param settings what to avoid
+     * @param members returns the instances; the same list until one changes
+     * @param nanoTime the clock
+     */
+    public BalancedService(
+            String name,
+            GossipProperties.Loadbalancer settings,
+            Supplier<List<ServiceInstance>> members,
+            LongSupplier nanoTime) {
+        this(name, settings, any -> false, () -> 0, members, nanoTime);
+    }
+
     BalancedService(
             String name,
             GossipProperties.Loadbalancer settings,
             Connectivity connectivity,
             Supplier<List<ServiceInstance>> members,
             LongSupplier nanoTime) {
+        this(name, settings, connectivity::isRefusing, connectivity::version, members, nanoTime);
+    }
+
+    private BalancedService(
+            String name,
+            GossipProperties.Loadbalancer settings,
+            Predicate<ServiceInstance> refusing,
+            LongSupplier versionOfRefusing,
+            Supplier<List<ServiceInstance>> members,
+            LongSupplier nanoTime) {
         this.name = name;
         this.settings = settings;
-        this.connectivity = connectivity;
+        this.refusing = refusing;
+        this.versionOfRefusing = versionOfRefusing;
         this.members = members;
         this.nanoTime = nanoTime;
         this.sick = new SickInstances(() -> ThreadLocalRandom.current().nextDouble(), nanoTime.getAsLong());
-        Ranking alive = new Ranking(
-                connectivity::isRefusing, settings.avoidSuspected() ? PreferredInstances::isSuspected : any -> false);
+        Ranking alive =
+                new Ranking(refusing, settings.avoidSuspected() ? PreferredInstances::isSuspected : any -> false);
         this.ofSuppliers = alive.withUnwell(this::isUnhealthy);
-        this.ofBalancer = alive.withUnwell(instance -> isUnhealthy(instance)
-                || sick.reason(Address.of(instance)) != null
-                || (settings.useWeights() && SelfReport.of(instance).weight() == 0));
-        this.state = new AtomicReference<>(new State(List.of(), 0, true, new AvoidanceLog(name, Map.of(), false)));
+        this.ofBalancer =
+                alive.withUnwell(instance -> isUnhealthy(instance) || isDrained(instance) || isSick(instance));
+        this.state = new AtomicReference<>(
+                new State(List.of(), 0, settings.avoidSick(), new AvoidanceLog(name, Map.of(), false)));
     }
 
     /**
@@ -77,7 +105,7 @@ public final class BalancedService {
     /**
      * The ranking for a list that any load balancer may choose from. It keeps sick instances, which need trial calls.
      *
-     * @return its results change only with the instances or the {@link #version}
+     * @return its results change only with the instances or the result of {@link #refresh}
      */
     public Ranking rankingOfSuppliers() {
         return ofSuppliers;
@@ -98,9 +126,9 @@ public final class BalancedService {
      * @return a number that changes whenever a ranking may judge the same instance differently
      */
     @SuppressWarnings("ReferenceEquality") // a list stays the same object until an instance changes
-    public long version() {
+    public long refresh() {
         sick.tick(nanoTime);
-        long version = connectivity.version() + sick.version();
+        long version = versionOfRefusing.getAsLong() + sick.version();
         List<ServiceInstance> listed = members.get();
         State known = state();
         if (known.version != version || known.members != listed) {
@@ -110,8 +138,8 @@ public final class BalancedService {
     }
 
     /**
-     * Creates the turns of a load balancer that asks {@link #admits}. Without one no instance counts as sick, because
-     * nothing would avoid it.
+     * Creates the turns of a load balancer that asks {@link #admits}. Without them an instance counts as sick only
+     * if it reports errors: a fixed order of turns may give one instance all the calls that fail or are slow anywhere.
      *
      * @param counter returns the number of the next turn
      * @param weighted whether the lists already repeat each instance according to its weight
@@ -123,12 +151,11 @@ public final class BalancedService {
         }
         return settings.useWeights() && !weighted
                 ? new Turns<>(counter, sick::order, BalancedService::weightedShare, Double.POSITIVE_INFINITY)
-                : new Turns<>(counter, sick::order, any -> SelfReport.of(any).warmth(), SelfReport.NONE.warmth());
+                : new Turns<>(counter, sick::order, SelfReport::warmthOf, SelfReport.NONE.warmth());
     }
 
     private static double weightedShare(ServiceInstance instance) {
-        SelfReport report = SelfReport.of(instance);
-        return (double) report.weight() * report.warmth();
+        return (double) SelfReport.weightOf(instance) * SelfReport.warmthOf(instance);
     }
 
     /**
@@ -142,17 +169,25 @@ public final class BalancedService {
      */
     public boolean admits(
             ServiceInstance instance, List<ServiceInstance> offered, boolean idempotent, boolean hasSession) {
-        SelfReport report = SelfReport.of(instance);
-        if ((report.unhealthy() && !sick.isPaused())
-                || (report.weight() == 0 && settings.useWeights() && !hasSession)) {
+        if (isUnhealthy(instance) || (isDrained(instance) && !hasSession)) {
             return false;
         }
         int pool = 31
                         * (31 * Hints.of(instance).hashCode()
                                 + Address.of(offered.get(0)).hashCode())
                 + offered.size();
-        boolean reportsErrors = report.failing() && state().believesErrors;
+        boolean reportsErrors = SelfReport.isFailing(instance) && state().believesErrors;
         return sick.admits(Address.of(instance), pool, idempotent, reportsErrors, nanoTime.getAsLong()) || hasSession;
+    }
+
+    /**
+     * Whether an instance gets only trial calls.
+     *
+     * @param instance an instance of any registry
+     * @return true if the results of its calls speak against it
+     */
+    public boolean isSick(ServiceInstance instance) {
+        return sick.reason(Address.of(instance)) != null;
     }
 
     /**
@@ -175,7 +210,7 @@ public final class BalancedService {
     public void ended(ServiceInstance instance, Object call, Outcome outcome) {
         sick.ended(Address.of(instance), System.identityHashCode(call), outcome, nanoTime.getAsLong());
         if (outcome == Outcome.FAILED) {
-            version(); // logs a verdict even if this was the last call
+            refresh(); // logs a verdict even if this was the last call
         }
     }
 
@@ -199,7 +234,7 @@ public final class BalancedService {
      * @return unmodifiable
      */
     public Collection<Avoided> avoided() {
-        version();
+        refresh();
         return state().log.avoided().values();
     }
 
@@ -208,7 +243,11 @@ public final class BalancedService {
     }
 
     private boolean isUnhealthy(ServiceInstance instance) {
-        return !sick.isPaused() && SelfReport.of(instance).unhealthy();
+        return !sick.isPaused() && SelfReport.isUnhealthy(instance);
+    }
+
+    private boolean isDrained(ServiceInstance instance) {
+        return settings.useWeights() && SelfReport.weightOf(instance) == 0;
     }
 
     private void update(State known, List<ServiceInstance> listed, long version) {
@@ -216,15 +255,13 @@ public final class BalancedService {
         removed.removeAll(addresses(listed));
         removed.forEach(address -> sick.forget(address, nanoTime.getAsLong()));
 
-        List<SelfReport> reports = listed.stream()
-                .map(SelfReport::of)
-                .filter(report -> !report.hintedOnly() && !(settings.useWeights() && report.weight() == 0))
+        List<ServiceInstance> sharing = listed.stream()
+                .filter(instance -> !SelfReport.isHintedOnly(instance) && !isDrained(instance))
                 .toList();
-        int unhealthy = count(reports, SelfReport::unhealthy);
-        sick.listed(reports.size(), unhealthy < reports.size() ? unhealthy : 0);
-
+        int unhealthy = count(sharing, SelfReport::isUnhealthy);
+        sick.listed(sharing.size(), unhealthy < sharing.size() ? unhealthy : 0);
         AvoidanceLog log = known.log.with(reasons(listed), sick.isPaused());
-        boolean believesErrors = count(reports, SelfReport::failing) <= reports.size() / 2;
+        boolean believesErrors = settings.avoidSick() && count(sharing, SelfReport::isFailing) <= sharing.size() / 2;
         if (state.compareAndSet(known, new State(listed, version, believesErrors, log))) {
             log.writeChangesSince(known.log, removed::contains);
         }
@@ -238,7 +275,7 @@ public final class BalancedService {
             if (used.contains(address)) {
                 continue;
             }
-            if (connectivity.isRefusing(instance)) {
+            if (refusing.test(instance)) {
                 reasons.put(address, Reason.REFUSING);
             } else if (isUnhealthy(instance)) {
                 reasons.put(address, Reason.UNHEALTHY);
@@ -253,7 +290,7 @@ public final class BalancedService {
         return instances.stream().map(Address::of).collect(Collectors.toSet());
     }
 
-    private static int count(List<SelfReport> reports, Predicate<SelfReport> matches) {
-        return (int) reports.stream().filter(matches).count();
+    private static int count(List<ServiceInstance> instances, Predicate<ServiceInstance> matches) {
+        return (int) instances.stream().filter(matches).count();
     }
 }

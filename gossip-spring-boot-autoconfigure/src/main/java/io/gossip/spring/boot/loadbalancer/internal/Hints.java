@@ -8,7 +8,6 @@ import org.springframework.cloud.client.loadbalancer.HintRequestContext;
 import org.springframework.cloud.client.loadbalancer.LoadBalancerProperties;
 import org.springframework.cloud.client.loadbalancer.Request;
 import org.springframework.cloud.client.loadbalancer.RequestData;
-import org.springframework.cloud.client.loadbalancer.RequestDataContext;
 import org.springframework.http.HttpHeaders;
 import org.springframework.util.StringUtils;
 
@@ -45,11 +44,12 @@ public final class Hints {
      * @return null if it has none
      */
     public @Nullable String of(@Nullable Request<?> request) {
-        Object context = request == null ? null : request.getContext();
-        RequestData call = context instanceof RequestDataContext data ? data.getClientRequest() : null;
+        RequestData call = Requests.dataOf(request);
         HttpHeaders headers = call == null ? null : call.getHeaders();
         String hint = headers == null ? null : headers.getFirst(properties.getHintHeaderName());
-        if (!StringUtils.hasText(hint) && context instanceof HintRequestContext configured) {
+        if (!StringUtils.hasText(hint)
+                && request != null
+                && request.getContext() instanceof HintRequestContext configured) {
             hint = configured.getHint();
         }
         return StringUtils.hasText(hint) ? hint : null;

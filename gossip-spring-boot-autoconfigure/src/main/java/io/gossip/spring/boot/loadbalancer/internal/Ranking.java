@@ -4,10 +4,7 @@ import io.gossip.spring.boot.discovery.PreferredInstances;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
-import org.jspecify.annotations.Nullable;
 import org.springframework.cloud.client.ServiceInstance;
-import reactor.core.publisher.Mono;
-import reactor.util.context.ContextView;
 
 /**
  * Decides which instances an attempt of a call may go to. It leaves out these, the worst first, but only while others
@@ -128,36 +125,6 @@ public final class Ranking {
      */
     public boolean hasTried(ServiceInstance instance) {
         return !tried.isEmpty() && tried.contains(Address.of(instance));
-    }
-
-    /**
-     * Makes this ranking known to the suppliers that a look-up passes.
-     *
-     * @param lookup asks a chain of suppliers
-     * @return the same look-up; its suppliers find this ranking by {@link #in}
-     */
-    public Mono<List<ServiceInstance>> applyTo(Mono<List<ServiceInstance>> lookup) {
-        return lookup.contextWrite(context -> context.put(Ranking.class, this));
-    }
-
-    /**
-     * Hides the ranking of an outer look-up.
-     *
-     * @param lookup asks a chain of suppliers
-     * @return the same look-up; its suppliers answer as usual
-     */
-    public static Mono<List<ServiceInstance>> removeFrom(Mono<List<ServiceInstance>> lookup) {
-        return lookup.contextWrite(context -> context.delete(Ranking.class));
-    }
-
-    /**
-     * The ranking that was applied to a look-up.
-     *
-     * @param context the context of the look-up
-     * @return null if there is none
-     */
-    public static @Nullable Ranking in(ContextView context) {
-        return context.getOrDefault(Ranking.class, null);
     }
 
     private static List<ServiceInstance> without(Predicate<ServiceInstance> worse, List<ServiceInstance> all) {

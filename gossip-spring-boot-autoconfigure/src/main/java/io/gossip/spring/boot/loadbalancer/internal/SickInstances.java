@@ -72,7 +72,7 @@ final class SickInstances {
         this.lastCleanUp = new AtomicLong(now);
     }
 
-    /** Until this is called, the results only show whether a pause is needed. */
+    /** Until this is called, the results only confirm reports of errors, and show whether a pause is needed. */
     void startJudging() {
         judging = true;
     }
@@ -260,7 +260,7 @@ final class SickInstances {
     }
 
     private void judge(CalledInstance instance, Reason reason, boolean reported, long now) {
-        if (!judging || paused || !isProven(instance, reason, reported, now)) {
+        if (!(judging || reported) || paused || !isProven(instance, reason, reported, now)) {
             return;
         }
         boolean onReport = reported && instance.results(reason).run() < FEWEST_RESULTS;
@@ -287,7 +287,7 @@ final class SickInstances {
         if ((reported && peers.count() > 0 && !peers.haveBadCalls()) || peers.evidenceAgainst(results) >= PROOF) {
             return true;
         }
-        // A whole zone may be sick. Calls that were never on time are more likely cancelled, which nobody reports.
+        // A whole zone may be sick. Calls that were never on time are more likely cancelled, which no client reports.
         return results.run() >= LONG_RUN
                 && (reason == Reason.FAILING || results.size() - results.badAmongLast(results.size()) >= LONG_RUN)
                 && others.areAllBad()

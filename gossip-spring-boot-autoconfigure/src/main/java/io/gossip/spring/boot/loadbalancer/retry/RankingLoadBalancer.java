@@ -10,6 +10,7 @@ import io.gossip.spring.boot.loadbalancer.internal.ConnectionTests.Result;
 import io.gossip.spring.boot.loadbalancer.internal.Connectivity;
 import io.gossip.spring.boot.loadbalancer.internal.Hints;
 import io.gossip.spring.boot.loadbalancer.internal.Ranking;
+import io.gossip.spring.boot.loadbalancer.internal.Requests;
 import io.gossip.spring.boot.loadbalancer.internal.Turns;
 import java.util.HashSet;
 import java.util.List;
@@ -25,7 +26,6 @@ import org.springframework.cloud.client.loadbalancer.DefaultResponse;
 import org.springframework.cloud.client.loadbalancer.EmptyResponse;
 import org.springframework.cloud.client.loadbalancer.Request;
 import org.springframework.cloud.client.loadbalancer.RequestData;
-import org.springframework.cloud.client.loadbalancer.RequestDataContext;
 import org.springframework.cloud.client.loadbalancer.Response;
 import org.springframework.cloud.loadbalancer.core.ReactorServiceInstanceLoadBalancer;
 import org.springframework.cloud.loadbalancer.core.RoundRobinLoadBalancer;
@@ -102,9 +102,11 @@ final class RankingLoadBalancer implements ReactorServiceInstanceLoadBalancer {
             log.warn("No servers available for service: {}", Printable.of(service.name()));
             return Mono.just(new EmptyResponse());
         }
-        service.version();
+        if (!suppliers.isRanked()) {
+            service.refresh();
+        }
         Ranking ranking = ranking(request, attempts == null ? Set.of() : attempts.tried());
-        RequestData call = dataOf(request);
+        RequestData call = Requests.dataOf(request);
         boolean idempotent = call == null
                 || call.getHttpMethod() == null
                 || Attempts.isIdempotent(call.getHttpMethod().name());
@@ -146,15 +148,9 @@ final class RankingLoadBalancer implements ReactorServiceInstanceLoadBalancer {
         return new DefaultResponse(instance);
     }
 
-    private static @Nullable RequestData dataOf(@Nullable Request request) {
-        return request != null && request.getContext() instanceof RequestDataContext context
-                ? context.getClientRequest()
-                : null;
-    }
-
     /** The gateway accepts a WebSocket before it connects to the instance, and never reports that this has failed. */
     private boolean needsTest(ServiceInstance instance, @Nullable Request request) {
-        RequestData call = dataOf(request);
+        RequestData call = Requests.dataOf(request);
         if (call == null || call.getHttpMethod() == null) {
             return false;
         }

@@ -2,6 +2,7 @@ package io.gossip.spring.boot.loadbalancer.retry;
 
 import io.gossip.spring.boot.loadbalancer.GossipServiceInstanceListSupplier;
 import io.gossip.spring.boot.loadbalancer.PreferredInstanceListSupplier;
+import io.gossip.spring.boot.loadbalancer.internal.RankedLookups;
 import io.gossip.spring.boot.loadbalancer.internal.Ranking;
 import java.lang.reflect.Field;
 import java.util.ArrayList;
@@ -50,11 +51,13 @@ final class SupplierChain {
     private final SingletonSupplier<ServiceInstanceListSupplier> top;
     private final SingletonSupplier<ServiceInstanceListSupplier> rankable;
     private final SingletonSupplier<Boolean> sticky;
+    private final SingletonSupplier<Boolean> ranked;
 
     SupplierChain(Supplier<ServiceInstanceListSupplier> chain) {
         this.top = SingletonSupplier.of(chain);
         this.rankable = SingletonSupplier.of(this::withGates);
         this.sticky = SingletonSupplier.of(() -> has(RequestBasedStickySessionServiceInstanceListSupplier.class));
+        this.ranked = SingletonSupplier.of(() -> has(PreferredInstanceListSupplier.class));
     }
 
     /** The instances that the chain offers for a request. */
@@ -66,7 +69,7 @@ final class SupplierChain {
     Mono<List<ServiceInstance>> best(List<ServiceInstance> offered, Request request, Ranking ranking) {
         List<ServiceInstance> best = ranking.best(offered);
         return best.stream().allMatch(ranking::avoids)
-                ? ranking.applyTo(first(() -> rankable.obtain().get(request)))
+                ? RankedLookups.with(ranking, first(() -> rankable.obtain().get(request)))
                         .onErrorReturn(List.of())
                         .map(others -> better(best, others, ranking))
                 : Mono.just(best);
@@ -80,6 +83,11 @@ final class SupplierChain {
     /** Whether the chain keeps a session with its instance. */
     boolean isSticky() {
         return sticky.obtain();
+    }
+
+    /** Whether the chain has a place for the ranking, which also refreshes the service for each call. */
+    boolean isRanked() {
+        return ranked.obtain();
     }
 
     private boolean has(Class<?> link) {
@@ -124,7 +132,7 @@ final class SupplierChain {
     /** Goes up the chain, puts a gate below each preference, and a bypass around each cache above one. */
     private ServiceInstanceListSupplier withGates() {
         List<ServiceInstanceListSupplier> links = links();
-        if (has(PreferredInstanceListSupplier.class)) {
+        if (isRanked()) {
             return top.obtain();
         }
         ServiceInstanceListSupplier below = links.get(links.size() - 1);
@@ -184,7 +192,7 @@ final class SupplierChain {
                 Function<ServiceInstanceListSupplier, Flux<List<ServiceInstance>>> ask) {
             Flux<List<ServiceInstance>> usual = ask.apply(delegate); // at once, since it may read thread-local values
             return Flux.deferContextual(context -> {
-                Ranking ranking = Ranking.in(context);
+                Ranking ranking = RankedLookups.rankingIn(context);
                 return ranking == null ? usual : ranked(ranking, ask);
             });
         }
@@ -203,7 +211,7 @@ final class SupplierChain {
         @Override
         Flux<List<ServiceInstance>> ranked(
                 Ranking ranking, Function<ServiceInstanceListSupplier, Flux<List<ServiceInstance>>> ask) {
-            return Ranking.removeFrom(first(() -> ask.apply(preference)))
+            return RankedLookups.withoutRanking(first(() -> ask.apply(preference)))
                     .flatMapMany(preferred -> preferred.stream().allMatch(ranking::avoids)
                             ? ask.apply(delegate).map(ranking::best)
                             : ask.apply(delegate));

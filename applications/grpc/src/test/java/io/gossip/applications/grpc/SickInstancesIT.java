@@ -1,0 +1,286 @@
+package io.gossip.applications.grpc;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.gossip.GossipNode;
+import io.grpc.CallOptions;
+import io.grpc.Channel;
+import io.grpc.ClientCall;
+import io.grpc.ClientInterceptor;
+import io.grpc.ClientInterceptors;
+import io.grpc.Grpc;
+import io.grpc.InsecureChannelCredentials;
+import io.grpc.ManagedChannel;
+import io.grpc.ManagedChannelBuilder;
+import io.grpc.Metadata;
+import io.grpc.MethodDescriptor;
+import io.grpc.ServerCall;
+import io.grpc.ServerCallHandler;
+import io.grpc.ServerInterceptor;
+import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.springframework.boot.WebApplicationType;
+import org.springframework.boot.builder.SpringApplicationBuilder;
+import org.springframework.boot.health.contributor.Health;
+import org.springframework.boot.health.contributor.HealthIndicator;
+import org.springframework.cloud.client.discovery.DiscoveryClient;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.annotation.Bean;
+import org.springframework.grpc.client.GrpcChannelBuilderCustomizer;
+import org.springframework.grpc.client.GrpcChannelFactory;
+import org.springframework.grpc.server.GlobalServerInterceptor;
+
+/** Real channels that call the instances "a", "b" and "c", which are alive but do not all work. */
+class SickInstancesIT {
+
+    private static final Duration LIMIT = Duration.ofSeconds(30);
+
+    private static final List<ConfigurableApplicationContext> applications = new ArrayList<>();
+    private static final Map<String, Condition> instances = new LinkedHashMap<>();
+    private static ConfigurableApplicationContext shop;
+
+    private ManagedChannel billing;
+
+    enum Answer {
+        REGULAR,
+        EXCEPTION,
+        UNAVAILABLE,
+        NOT_FOUND,
+        NONE
+    }
+
+    @BeforeAll
+    static void start() {
+        shop = start(
+                new SpringApplicationBuilder(ShopApplication.class, OutlierDetection.class),
+                "shop",
+                "--gossip.seeds=",
+                "--spring.grpc.client.channel.detecting.target=gossip:///billing");
+        for (String name : List.of("a", "b", "c")) {
+            ConfigurableApplicationContext instance = start(
+                    new SpringApplicationBuilder(BillingApplication.class, Condition.class),
+                    "billing",
+                    "--instance=" + name,
+                    "--gossip.registration.health=all",
+                    "--gossip.seeds=" + shop.getBean(GossipNode.class).advertisedAddress());
+            instances.put(name, instance.getBean(Condition.class));
+        }
+    }
+
+    @AfterAll
+    static void stop() {
+        applications.forEach(ConfigurableApplicationContext::close);
+    }
+
+    @BeforeEach
+    void openChannel() {
+        instances.values().forEach(Condition::recover);
+        billing = shop.getBean(GrpcChannelFactory.class).createChannel("billing");
+        awaitAnswers(billing, "a", "b", "c");
+        await().atMost(LIMIT).until(() -> reports("gossip-failing") + reports("gossip-unhealthy") == 0);
+    }
+
+    @AfterEach
+    void closeChannel() {
+        billing.shutdownNow();
+    }
+
+    @Test
+    void anUnhealthyInstanceStaysListedButGetsNoCallsUntilItRecovers() {
+        ManagedChannel byHand = Grpc.newChannelBuilder("gossip:///billing", InsecureChannelCredentials.create())
+                .defaultLoadBalancingPolicy("round_robin")
+                .build();
+        try {
+            awaitAnswers(byHand, "a", "b", "c");
+
+            instances.get("a").healthy = false;
+            awaitAnswers(billing, "b", "c");
+            awaitAnswers(byHand, "b", "c");
+            assertThat(shop.getBean(DiscoveryClient.class).getInstances("billing"))
+                    .hasSize(3);
+
+            instances.get("a").recover();
+            awaitAnswers(billing, "a", "b", "c");
+            awaitAnswers(byHand, "a", "b", "c");
+        } finally {
+            byHand.shutdownNow();
+        }
+    }
+
+    @Test
+    void unhealthyInstancesAreCalledIfTheRestCannotCope() {
+        instances.get("a").healthy = false;
+        instances.get("b").healthy = false;
+        awaitAnswers(billing, "c");
+
+        instances.get("c").answer = Answer.UNAVAILABLE;
+
+        awaitAnswers(billing, "a", "b", "UNAVAILABLE");
+    }
+
+    @Test
+    void aCallerLearnsFromTheErrorsThatAnotherOneHasMet() {
+        ManagedChannel other = shop.getBean(GrpcChannelFactory.class).createChannel("billing");
+        ManagedChannel newcomer = shop.getBean(GrpcChannelFactory.class).createChannel("billing");
+        try {
+            awaitAnswers(other, "a", "b", "c");
+
+            instances.get("a").answer = Answer.EXCEPTION;
+            awaitAnswers(billing, "b", "c");
+
+            assertThat(reports("gossip-failing")).isOne();
+            List<String> untilAvoided = new ArrayList<>();
+            await().atMost(LIMIT).until(() -> {
+                untilAvoided.add(answer(other));
+                return untilAvoided.size() - untilAvoided.lastIndexOf("UNKNOWN") > 6;
+            });
+            assertThat(untilAvoided).filteredOn("UNKNOWN"::equals).hasSizeBetween(1, 3);
+
+            instances.get("a").recover();
+            awaitAnswers(newcomer, "a", "b", "c");
+            await().until(() -> reports("gossip-failing") == 0);
+            awaitAnswers(billing, "a", "b", "c");
+            awaitAnswers(other, "a", "b", "c");
+        } finally {
+            other.shutdownNow();
+            newcomer.shutdownNow();
+        }
+    }
+
+    /** The second case is why it is no default. */
+    @ParameterizedTest
+    @EnumSource(names = {"NONE", "NOT_FOUND"})
+    void theOutlierDetectionOfGrpcAvoidsAnInstanceForAnyStatusButOk(Answer answer) {
+        ManagedChannel channel = shop.getBean(GrpcChannelFactory.class).createChannel("detecting");
+        try {
+            awaitAnswers(channel, "a", "b", "c");
+
+            instances.get("a").answer = answer;
+
+            awaitAnswers(ClientInterceptors.intercept(channel, new ShortDeadline()), "b", "c");
+        } finally {
+            channel.shutdownNow();
+        }
+    }
+
+    private static void awaitAnswers(Channel channel, String... expected) {
+        await().atMost(LIMIT)
+                .pollInterval(Duration.ofMillis(10))
+                .untilAsserted(() -> assertThat(answers(channel)).containsExactlyInAnyOrder(expected));
+    }
+
+    /** Enough calls for four rounds. */
+    private static Set<String> answers(Channel channel) {
+        return Stream.generate(() -> answer(channel)).limit(12).collect(Collectors.toSet());
+    }
+
+    /** The name of the instance, or the status of the failure. */
+    private static String answer(Channel channel) {
+        try {
+            return Billing.instance(channel);
+        } catch (StatusRuntimeException failure) {
+            return failure.getStatus().getCode().name();
+        }
+    }
+
+    private static long reports(String report) {
+        return shop.getBean(DiscoveryClient.class).getInstances("billing").stream()
+                .filter(instance -> instance.getMetadata().containsKey(report))
+                .count();
+    }
+
+    private static ConfigurableApplicationContext start(
+            SpringApplicationBuilder application, String name, String... arguments) {
+        ConfigurableApplicationContext context = application
+                .web(WebApplicationType.NONE)
+                .properties(
+                        "spring.application.name=" + name,
+                        "spring.grpc.server.port=0",
+                        "gossip.bind-port=0",
+                        "gossip.registration.drain-delay=0s")
+                .run(arguments);
+        applications.add(0, context);
+        return context;
+    }
+
+    /** As in the manual. */
+    static final class OutlierDetection {
+
+        @Bean
+        <T extends ManagedChannelBuilder<T>> GrpcChannelBuilderCustomizer<T> detectOutliers() {
+            Map<String, ?> detection = Map.of(
+                    "interval",
+                    "2s",
+                    "baseEjectionTime",
+                    "10s",
+                    "maxEjectionPercent",
+                    50.0,
+                    "failurePercentageEjection",
+                    Map.of("minimumHosts", 2.0, "requestVolume", 5.0),
+                    "childPolicy",
+                    List.of(Map.of("round_robin", Map.of())));
+            return GrpcChannelBuilderCustomizer.matching(
+                    "detecting",
+                    channel -> channel.defaultServiceConfig(Map.of(
+                            "loadBalancingConfig", List.of(Map.of("outlier_detection_experimental", detection)))));
+        }
+    }
+
+    private static final class ShortDeadline implements ClientInterceptor {
+
+        @Override
+        public <Q, A> ClientCall<Q, A> interceptCall(MethodDescriptor<Q, A> method, CallOptions options, Channel next) {
+            return next.newCall(method, options.withDeadlineAfter(100, TimeUnit.MILLISECONDS));
+        }
+    }
+
+    /** The health of an instance, and how it answers. */
+    @GlobalServerInterceptor
+    static final class Condition implements HealthIndicator, ServerInterceptor {
+
+        private volatile boolean healthy = true;
+        private volatile Answer answer = Answer.REGULAR;
+
+        private void recover() {
+            healthy = true;
+            answer = Answer.REGULAR;
+        }
+
+        @Override
+        public Health health() {
+            return (healthy ? Health.up() : Health.down()).build();
+        }
+
+        @Override
+        public <Q, A> ServerCall.Listener<Q> interceptCall(
+                ServerCall<Q, A> call, Metadata headers, ServerCallHandler<Q, A> next) {
+            switch (answer) {
+                case REGULAR -> {
+                    return next.startCall(call, headers);
+                }
+                case EXCEPTION -> throw new IllegalStateException("on purpose");
+                case UNAVAILABLE -> call.close(Status.UNAVAILABLE, new Metadata());
+                case NOT_FOUND -> call.close(Status.NOT_FOUND, new Metadata());
+                case NONE -> {}
+            }
+            return new ServerCall.Listener<>() {};
+        }
+    }
+}

@@ -1,0 +1,83 @@
+package io.gossip.spring.boot.grpc;
+
+import io.gossip.spring.boot.loadbalancer.internal.Outcome;
+import io.grpc.Attributes;
+import io.grpc.CallOptions;
+import io.grpc.Channel;
+import io.grpc.ClientCall;
+import io.grpc.ClientInterceptor;
+import io.grpc.ClientStreamTracer;
+import io.grpc.Grpc;
+import io.grpc.Metadata;
+import io.grpc.MethodDescriptor;
+import io.grpc.NameResolver;
+import io.grpc.Status;
+import java.net.SocketAddress;
+import org.jspecify.annotations.Nullable;
+import org.springframework.cloud.client.ServiceInstance;
+
+/**
+ * Tells {@link ChannelInstances} when the calls of one channel begin, and how they end. It traces streams, and so also
+ * sees the attempts that gRPC's retries hide from an interceptor.
+ */
+final class ChannelCalls extends ClientStreamTracer.Factory implements ClientInterceptor {
+
+    /** Set on channels that Spring gRPC creates. */
+    static final NameResolver.Args.Key<ChannelCalls> KEY = NameResolver.Args.Key.create(ChannelCalls.class.getName());
+
+    private record Recipient(ChannelInstances instances, Runnable chooseAgain) {}
+
+    /** Null while the channel is idle, and if its target is not ours. */
+    private volatile @Nullable Recipient recipient;
+
+    /** @param chooseAgain runs when a result may change the choice; must not block */
+    void recordIn(ChannelInstances instances, Runnable chooseAgain) {
+        recipient = new Recipient(instances, chooseAgain);
+    }
+
+    void stopRecording() {
+        recipient = null;
+    }
+
+    @Override
+    public <Q, A> ClientCall<Q, A> interceptCall(MethodDescriptor<Q, A> method, CallOptions options, Channel next) {
+        boolean recorded = recipient != null && !GrpcOutcomes.isBuiltIn(method.getFullMethodName());
+        return next.newCall(method, recorded ? options.withStreamTracerFactory(this) : options);
+    }
+
+    @Override
+    public ClientStreamTracer newClientStreamTracer(ClientStreamTracer.StreamInfo stream, Metadata headers) {
+        return new Attempt();
+    }
+
+    private static Outcome outcome(Status status) {
+        return switch (status.getCode()) {
+            case CANCELLED -> Outcome.UNRELATED;
+            case DEADLINE_EXCEEDED -> Outcome.FAILED;
+            default -> GrpcOutcomes.isServerError(status) ? Outcome.FAILED : Outcome.ANSWERED;
+        };
+    }
+
+    private final class Attempt extends ClientStreamTracer {
+
+        private volatile @Nullable ServiceInstance instance;
+
+        @Override
+        public void streamCreated(Attributes transport, Metadata headers) {
+            Recipient current = recipient;
+            SocketAddress address = transport.get(Grpc.TRANSPORT_ATTR_REMOTE_ADDR);
+            if (current != null && address != null) {
+                instance = current.instances.started(address, this);
+            }
+        }
+
+        @Override
+        public void streamClosed(Status status) {
+            Recipient current = recipient;
+            ServiceInstance called = instance;
+            if (current != null && called != null && current.instances.ended(called, this, outcome(status))) {
+                current.chooseAgain.run();
+            }
+        }
+    }
+}
