@@ -144,14 +144,15 @@ final class Application {
             return;
         }
         boolean asked = ask(
+                calls.ofFilters(),
                 new Question<>(
                         ALIVE,
                         announcements.stream()
                                 .mapToLong(message -> bytesOf(message.node(), message.meta()))
                                 .sum(),
                         () -> announcements.stream()
-                                .filter(message -> calls.askWithin(
-                                        new Question<>(ALIVE, () -> filter.admit(node(message)), false)))
+                                .filter(message -> calls.ofFilters()
+                                        .askWithin(new Question<>(ALIVE, () -> filter.admit(node(message)), false)))
                                 .toList(),
                         List.of()),
                 then);
@@ -188,14 +189,17 @@ final class Application {
                         node.name(), node.address(), node.meta(), node.versions(), node.incarnation(), node.state()))
                 .toList();
         long bytes = snapshots.stream().mapToLong(Application::bytesOf).sum();
-        if (!ask(new Question<>("The merge delegate", bytes, () -> filter.admit(snapshots), false), then)) {
+        if (!ask(
+                calls.ofFilters(),
+                new Question<>("The merge delegate", bytes, () -> filter.admit(snapshots), false),
+                then)) {
             then.accept(false);
         }
     }
 
     /** Delivers a user message. */
     void deliver(InetSocketAddress source, Bytes payload) {
-        hear(source, "user message", payload, () -> delegate.node().messageReceived(payload));
+        hear(source, "user message", payload, () -> delegate.node().messageReceived(payload, source));
     }
 
     /**
@@ -204,7 +208,7 @@ final class Application {
      * @param heldBytes size of the other node's state that stays in memory until the answer
      */
     void localState(boolean join, long heldBytes, Consumer<Bytes> then) {
-        if (!ask(new Question<>(NODE, heldBytes, () -> delegate.node().localState(join), Bytes.EMPTY), then)) {
+        if (!ask(calls, new Question<>(NODE, heldBytes, () -> delegate.node().localState(join), Bytes.EMPTY), then)) {
             then.accept(Bytes.EMPTY);
         }
     }
@@ -256,9 +260,9 @@ final class Application {
      *
      * @return false if too many questions are waiting
      */
-    private <T> boolean ask(Question<T> question, Consumer<T> then) {
+    private <T> boolean ask(DelegateCalls way, Question<T> question, Consumer<T> then) {
         FirstAnswer<T> answer = new FirstAnswer<>(then);
-        if (!calls.ask(question, answer::give)) {
+        if (!way.ask(question, answer::give)) {
             return false;
         }
         if (!answer.given) {

@@ -6,6 +6,7 @@ import io.gossip.runtime.Outbox;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -64,13 +65,30 @@ interface DelegateCalls {
      */
     <T> T askWithin(Question<T> part);
 
+    /** How the alive delegate and the merge delegate are called. */
+    default DelegateCalls ofFilters() {
+        return this;
+    }
+
     /** Calls delegates directly, on the event loop. For delegates that belong to the engine, such as those of serf. */
     final class Inline implements DelegateCalls {
 
         private final EventDelegate events;
+        private final @Nullable DelegateCalls filters;
 
         Inline(EventDelegate events) {
+            this(events, null);
+        }
+
+        /** Takes another way to call the filters, which belong to the application. */
+        Inline(EventDelegate events, @Nullable DelegateCalls filters) {
             this.events = events;
+            this.filters = filters;
+        }
+
+        @Override
+        public DelegateCalls ofFilters() {
+            return filters == null ? this : filters;
         }
 
         @Override
@@ -86,7 +104,7 @@ interface DelegateCalls {
 
         @Override
         public int unanswered() {
-            return 0;
+            return filters == null ? 0 : filters.unanswered();
         }
 
         @Override

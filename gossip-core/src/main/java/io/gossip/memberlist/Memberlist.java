@@ -8,11 +8,13 @@ import io.gossip.wire.Address;
 import io.gossip.wire.Bytes;
 import io.gossip.wire.WireException;
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,6 +35,7 @@ public final class Memberlist implements AutoCloseable {
     private final Inbox inbox;
     private final MemberlistNode node;
     private final UserBroadcasts broadcasts;
+    private final DirectedBroadcasts directed;
     private final StoredMeta meta;
     private long publishedChanges;
     private volatile @Nullable View view;
@@ -63,7 +66,11 @@ public final class Memberlist implements AutoCloseable {
                 new DelegateCalls.OffLoop(environment.loop(), outbox, delegate.events(), config.input()),
                 metrics);
         this.broadcasts = new UserBroadcasts(node);
-        this.inbox = new Inbox(environment.loop(), outbox, node::shutdown);
+        this.directed = new DirectedBroadcasts(node, environment.loop(), config.gossip());
+        this.inbox = new Inbox(environment.loop(), outbox, done -> {
+            directed.stop();
+            node.shutdown(done);
+        });
     }
 
     /**
@@ -314,6 +321,31 @@ public final class Memberlist implements AutoCloseable {
     }
 
     /**
+     * Sends a message to the chosen members and to no others. Gossip would rarely hit a few members among many, so each
+     * gets packets of its own: {@link GossipConfig#retransmitMultiplier} of them, a gossip interval apart, because some
+     * may get lost. It receives each by {@link NodeDelegate#messageReceived}, and need not pass the message on.
+     *
+     * @param recipients asked about each of the other {@link #members()}, on the calling thread
+     * @param payload the message; must fit into a packet
+     * @return completes when the last packet was handed to the transport. Fails with an
+     *     {@link IllegalArgumentException} if the message does not fit, with an {@link IllegalStateException} if the
+     *     messages under way already have 16,384 recipients, so that the caller should try again later, and with any
+     *     exception thrown by {@code recipients}
+     */
+    public CompletableFuture<Void> broadcastTo(Predicate<Node> recipients, Bytes payload) {
+        List<String> chosen;
+        try {
+            chosen = members().stream()
+                    .filter(member -> !member.name().equals(config.name()) && recipients.test(member))
+                    .map(Node::name)
+                    .toList();
+        } catch (RuntimeException e) {
+            return CompletableFuture.failedFuture(e);
+        }
+        return inbox.submit(promise -> directed.send(chosen, payload, () -> promise.complete(null)));
+    }
+
+    /**
      * Closes the node and its transport without leaving: the other nodes will detect a failure, unless it has left
      * before.
      *
@@ -374,8 +406,8 @@ public final class Memberlist implements AutoCloseable {
         }
 
         @Override
-        public void messageReceived(Bytes payload) throws WireException {
-            user.messageReceived(payload);
+        public void messageReceived(Bytes payload, InetSocketAddress sender) throws WireException {
+            user.messageReceived(payload, sender);
         }
 
         @Override

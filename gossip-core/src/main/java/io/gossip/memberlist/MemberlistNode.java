@@ -109,6 +109,30 @@ public final class MemberlistNode {
     }
 
     /**
+     * Creates a node that calls its delegates on the event loop, except for the {@link AliveDelegate} and the
+     * {@link MergeDelegate}. It is not started yet. <b>Internal:</b> this method may change or disappear in any release.
+     *
+     * @param config the settings
+     * @param environment what the node runs in
+     * @param delegate its other parts must neither block nor throw
+     * @param watcher called on the event loop; must neither block nor throw
+     * @param outbox calls those two delegates
+     * @param metrics receives the node's metrics
+     * @return the node
+     */
+    public static MemberlistNode withDispatchedFilters(
+            MemberlistConfig config,
+            Environment environment,
+            CompositeDelegate delegate,
+            EventDelegate watcher,
+            Outbox outbox,
+            MemberlistMetrics metrics) {
+        DelegateCalls filters = new DelegateCalls.OffLoop(environment.loop(), outbox, NOBODY, config.input());
+        DelegateCalls calls = new DelegateCalls.Inline(delegate.events(), filters);
+        return new MemberlistNode(config, environment, delegate, watcher, calls, metrics);
+    }
+
+    /**
      * Creates a node that is not started yet.
      *
      * @param watcher notified of each change on the event loop

@@ -2,6 +2,7 @@ package io.gossip.memberlist;
 
 import io.gossip.wire.Bytes;
 import io.gossip.wire.WireException;
+import java.net.InetSocketAddress;
 
 /**
  * Provides application data to the membership protocol and receives it (protocol reference, section 14). See
@@ -25,6 +26,18 @@ public interface NodeDelegate {
      * @throws WireException if the message is invalid; this is counted, and logged with the sender
      */
     default void messageReceived(Bytes payload) throws WireException {}
+
+    /**
+     * A user message arrived; by default this calls {@link #messageReceived(Bytes)}.
+     *
+     * @param payload the message
+     * @param sender where it came from. For a packet that is the address of the node that sent it, unless NAT has
+     *     changed it; over TCP the port is arbitrary. Without encryption, anyone can forge it
+     * @throws WireException if the message is invalid; this is counted, and logged with the sender
+     */
+    default void messageReceived(Bytes payload, InetSocketAddress sender) throws WireException {
+        messageReceived(payload);
+    }
 
     /**
      * The application state that this node adds to a push/pull.

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -53,6 +54,7 @@ final class MemberLifecycle implements EventDelegate {
     private final Listeners listeners;
     private final long pruneDelayNanos;
     private final long failedNanos;
+    private final @Nullable ReconnectTimeouts ownTimeouts;
     private final long leftNanos;
     private final int maxMembers;
     private final BooleanSupplier staying;
@@ -99,7 +101,10 @@ final class MemberLifecycle implements EventDelegate {
         this.listeners = listeners;
         this.pruneDelayNanos =
                 config.broadcastTimeout().plus(config.leavePropagateDelay()).toNanos();
-        this.failedNanos = config.reconnectTimeout().toNanos();
+        this.ownTimeouts = config.reconnectTimeoutFor == null
+                ? null
+                : new ReconnectTimeouts(config.reconnectTimeoutFor, config.reconnectTimeout(), loop, members, outbox);
+        this.failedNanos = ownTimeouts == null ? config.reconnectTimeout().toNanos() : Long.MAX_VALUE;
         this.leftNanos = config.tombstoneTimeout().toNanos();
         this.maxMembers = config.memberlist().admission().maxMembers();
         this.staying = staying;
@@ -345,6 +350,9 @@ final class MemberLifecycle implements EventDelegate {
             }
         }
         expired.forEach(this::forget);
+        if (ownTimeouts != null) {
+            ownTimeouts.check(nowNanos, this::forget);
+        }
         intents.expire();
     }
 

@@ -13,8 +13,11 @@ import io.gossip.runtime.ConfigurationException;
 import io.gossip.snapshot.SnapshotFile;
 import java.time.Duration;
 import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.BiFunction;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -45,6 +48,8 @@ public final class SerfConfig {
     private final boolean replayEvents;
     private final int queryBuffer;
     private final boolean keepWhenCutOff;
+    final @Nullable Predicate<List<Member>> mergeFilter;
+    final @Nullable BiFunction<Member, Duration, Duration> reconnectTimeoutFor;
     private final @Nullable LocalKeys keys;
     private final @Nullable SnapshotFile snapshotFile;
 
@@ -66,6 +71,8 @@ public final class SerfConfig {
         this.replayEvents = builder.replayEvents;
         this.queryBuffer = builder.queryBuffer;
         this.keepWhenCutOff = builder.keepWhenCutOff;
+        this.mergeFilter = builder.mergeFilter;
+        this.reconnectTimeoutFor = builder.reconnectTimeoutFor;
         this.keys = builder.keys;
         this.snapshotFile = builder.snapshotFile;
     }
@@ -102,6 +109,8 @@ public final class SerfConfig {
         builder.replayEvents = replayEvents;
         builder.queryBuffer = queryBuffer;
         builder.keepWhenCutOff = keepWhenCutOff;
+        builder.mergeFilter = mergeFilter;
+        builder.reconnectTimeoutFor = reconnectTimeoutFor;
         builder.keys = keys;
         builder.snapshotFile = snapshotFile;
         return builder;
@@ -287,6 +296,8 @@ public final class SerfConfig {
         private boolean replayEvents;
         private int queryBuffer = 512;
         private boolean keepWhenCutOff = true;
+        private @Nullable Predicate<List<Member>> mergeFilter;
+        private @Nullable BiFunction<Member, Duration, Duration> reconnectTimeoutFor;
         private @Nullable LocalKeys keys;
         private @Nullable SnapshotFile snapshotFile;
 
@@ -358,6 +369,18 @@ public final class SerfConfig {
          */
         public Builder reconnectTimeout(Duration reconnectTimeout) {
             this.reconnectTimeout = reconnectTimeout;
+            return this;
+        }
+
+        /**
+         * Gives each failed member a {@link #reconnectTimeout} of its own.
+         *
+         * @param timeout gets a failed member and the general timeout, and returns the one for this member. Called like a listener, once
+         *     per {@link #reapInterval}; if it throws, the general timeout applies
+         * @return this builder
+         */
+        public Builder reconnectTimeoutFor(BiFunction<Member, Duration, Duration> timeout) {
+            this.reconnectTimeoutFor = timeout;
             return this;
         }
 
@@ -470,6 +493,20 @@ public final class SerfConfig {
          */
         public Builder keepWhenCutOff(boolean keepWhenCutOff) {
             this.keepWhenCutOff = keepWhenCutOff;
+            return this;
+        }
+
+        /**
+         * Sets which clusters and members this node accepts; by default all. At each join, whichever side starts it, the filter gets all nodes
+         * that the other side knows, including those that are gone. It gets a single member when that appears, returns, or changes its address
+         * or tags; a refused announcement is ignored and not forwarded.
+         *
+         * @param filter returns false to refuse all that it was given. Called like a listener; an exception refuses, and so does taking longer
+         *     than a quarter of the stream timeout
+         * @return this builder
+         */
+        public Builder mergeFilter(Predicate<List<Member>> filter) {
+            this.mergeFilter = filter;
             return this;
         }
 

@@ -1,7 +1,6 @@
 package io.gossip.serf;
 
 import io.gossip.coordinate.Coordinate;
-import io.gossip.memberlist.CompositeDelegate;
 import io.gossip.memberlist.Environment;
 import io.gossip.memberlist.EventDelegate;
 import io.gossip.memberlist.JoinResult;
@@ -153,15 +152,16 @@ public final class SerfNode {
                 batches,
                 outgoingQueries::send,
                 this::metrics);
-        this.memberlist = new MemberlistNode(
+        this.memberlist = MemberlistNode.withDispatchedFilters(
                 config.memberlist(),
                 environment,
-                CompositeDelegate.none()
+                MergeFilter.delegates(config)
                         .withNode(delegate)
                         .withEvents(lifecycle)
                         .withConflict(nameVote)
                         .withPing(coordinates),
                 watcher,
+                outbox,
                 metrics);
         broadcasts.attach(memberlist);
         direct.attach(memberlist);

@@ -13,6 +13,7 @@ import io.gossip.wire.Bytes;
 import io.gossip.wire.NodeState;
 import io.gossip.wire.WireException;
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -704,6 +705,83 @@ class MemberlistTest {
         time.advance(Duration.ofMillis(100));
         assertThat(heard).contains("10.0.0.1:7946 10.0.0.7:7946");
         assertThat(a.members()).containsExactly(a.self());
+    }
+
+    @Test
+    void theReceiverLearnsWhoSentAMessage() {
+        List<InetSocketAddress> senders = new ArrayList<>();
+        Memberlist a = start("a", CompositeDelegate.none().withNode(new NodeDelegate() {
+            @Override
+            public void messageReceived(Bytes payload, InetSocketAddress sender) {
+                senders.add(sender);
+            }
+        }));
+        Memberlist b = joined("b", a, CompositeDelegate.none());
+        InetSocketAddress address = b.self().address().socketAddress();
+
+        b.sendBestEffort(a.self().address(), Say.text("packet"));
+        b.broadcast(Broadcast.of(Say.text("gossip")));
+        time.advance(LONG);
+        assertThat(senders).hasSizeGreaterThan(1).containsOnly(address);
+
+        senders.clear();
+        b.sendReliable(a.self().address(), Say.text("stream"));
+        time.advance(LONG);
+        assertThat(senders).extracting(InetSocketAddress::getAddress).containsExactly(address.getAddress());
+    }
+
+    @Test
+    void aBroadcastToChosenMembersReachesThemDespiteLossAndNoOthers() {
+        Memberlist a = start("a", CompositeDelegate.none().withNode(hearing("a")));
+        Memberlist b = joined("b", a, CompositeDelegate.none().withNode(hearing("b")));
+        joined("c", a, CompositeDelegate.none().withNode(hearing("c")));
+        net.blockPackets(a.self().address().socketAddress(), b.self().address().socketAddress());
+
+        CompletableFuture<Void> sent = a.broadcastTo(member -> !member.name().equals("c"), Say.text("hello"));
+        time.advance(Duration.ofMillis(500));
+        net.heal();
+        time.advance(LONG);
+
+        assertThat(sent).isCompleted();
+        assertThat(heard).containsExactly("b: hello");
+    }
+
+    @Test
+    void aBroadcastToChosenMembersEndsWhenTheyLeaveOrTheNodeIsClosed() {
+        settings = builder -> builder.retransmitMultiplier(50);
+        Memberlist a = start("a", CompositeDelegate.none());
+        Memberlist b = joined("b", a, CompositeDelegate.none().withNode(hearing("b")));
+        joined("c", a, CompositeDelegate.none());
+        CompletableFuture<Void> sent = a.broadcastTo(member -> true, Say.text("hello"));
+        b.leave(LONG);
+        time.advance(Duration.ofSeconds(2));
+        assertThat(heard).hasSizeBetween(1, 2);
+
+        a.shutdown();
+        time.advance(LONG);
+        assertThat(sent).isCompletedExceptionally();
+    }
+
+    @Test
+    void aBroadcastToChosenMembersFailsWithTheReason() {
+        Memberlist a = start("a", CompositeDelegate.none());
+        joined("b", a, CompositeDelegate.none());
+        CompletableFuture<Void> tooLong = a.broadcastTo(member -> true, Say.noise(1400, 1));
+        CompletableFuture<Void> broken = a.broadcastTo(member -> Integer.parseInt(member.name()) > 0, Say.text("x"));
+        CompletableFuture<Void> toNobody = a.broadcastTo(member -> false, Say.text("x"));
+        for (int i = 0; i < UserBroadcasts.MAX_WAITING; i++) {
+            a.broadcastTo(member -> true, Say.text("x"));
+        }
+        CompletableFuture<Void> tooMany = a.broadcastTo(member -> true, Say.text("x"));
+        time.advance(Duration.ofSeconds(1));
+        CompletableFuture<Void> later = a.broadcastTo(member -> true, Say.text("x"));
+        time.advance(Duration.ofSeconds(1));
+
+        assertThatThrownBy(tooLong::join).hasCauseInstanceOf(IllegalArgumentException.class);
+        assertThatThrownBy(broken::join).hasCauseInstanceOf(NumberFormatException.class);
+        assertThatThrownBy(tooMany::join).hasCauseInstanceOf(IllegalStateException.class);
+        assertThat(toNobody).isCompleted();
+        assertThat(later).isCompleted();
     }
 
     private Memberlist joined(String name, Memberlist other, CompositeDelegate delegate) {
