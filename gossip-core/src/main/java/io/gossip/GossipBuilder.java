@@ -1,6 +1,7 @@
 package io.gossip;
 
 import io.gossip.discovery.Catalog;
+import io.gossip.internal.address.SeedLookup;
 import io.gossip.keyring.KeyText;
 import io.gossip.keyring.KeyringFile;
 import io.gossip.memberlist.CompositeDelegate;
@@ -72,7 +73,7 @@ public final class GossipBuilder {
     private @Nullable Path snapshotFile;
     private CodecFactory codec = MsgpackCodec::new;
     private @Nullable TransportFactory transports;
-    private AddressLookup lookup = AddressLookup::byName;
+    private AddressLookup lookup = new SeedLookup();
 
     GossipBuilder() {}
 
@@ -131,7 +132,8 @@ public final class GossipBuilder {
     /**
      * Sets the nodes to join; by default none. A seed without a port gets the port given to {@link #bind}, even if this node had to take
      * another one. The node tries its seeds in the background when it starts, and again as long as they are not members, resolving their
-     * names each time. Its own address may be among them, so all nodes can have the same list.
+     * names each time. Its own address may be among them, so all nodes can have the same list. A full name such as
+     * {@code _gossip._tcp.example.org} stands for the hosts and ports in its SRV records.
      *
      * @param seeds each {@code host}, {@code host:port} or {@code name/host:port}
      * @return this builder
@@ -428,7 +430,7 @@ public final class GossipBuilder {
     }
 
     /**
-     * Sets how the addresses of seeds are found; by default by their host names. Seeds with literal IP addresses are used as they are.
+     * Sets how the addresses of seeds are found; by default by their host names or SRV records. Seeds with literal IP addresses are used as they are.
      *
      * @param lookup called whenever the node looks for its seeds
      * @return this builder

@@ -52,9 +52,13 @@ final class ArchitectureRules {
             "io.gossip.serf",
             "io.gossip.discovery",
             "io.gossip.micrometer",
+            "io.gossip.internal.address",
             "io.gossip");
 
     private static final String ROOT = "io.gossip";
+
+    /** This layer and those above it connect a node with its machine. */
+    private static final int MACHINE = LAYERS.indexOf("io.gossip.internal.address");
 
     /** Single-threaded, deterministic code: everything it needs is handed to it. */
     private static final String[] PROTOCOL = {
@@ -195,7 +199,7 @@ final class ArchitectureRules {
                 .allowEmptyShould(true);
     }
 
-    /** Randomness is a {@code RandomGenerator} that only the root package makes. */
+    /** Randomness is a {@code RandomGenerator} that only the root package and its helpers make. */
     static ArchRule onlyTheRootMakesRandomness() {
         return noClasses()
                 .that(resideOutsideTheRoot())
@@ -261,7 +265,8 @@ final class ArchitectureRules {
     }
 
     private static DescribedPredicate<JavaClass> resideOutsideTheRoot() {
-        return describe("reside outside the root package", type -> !belongsTo(ROOT, type));
+        return describe(
+                "reside below the layers that connect a node with its machine", type -> layerOf(type) < MACHINE);
     }
 
     private static boolean isThreadOrExecutor(JavaClass type) {
@@ -349,7 +354,7 @@ final class ArchitectureRules {
 
     /** The number of the layer, or -1 for a class outside this project. */
     private static int layerOf(JavaClass type) {
-        for (int layer = 0; layer < LAYERS.size(); layer++) {
+        for (int layer = LAYERS.size() - 1; layer >= 0; layer--) {
             if (belongsTo(LAYERS.get(layer), type)) {
                 return layer;
             }

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Finds the addresses behind a seed. The application can provide its own, for example for SRV records or for a file of
+ * Finds the addresses behind a seed. The application can provide its own, for example for a cloud's inventory or a file of
  * addresses.
  */
 @FunctionalInterface

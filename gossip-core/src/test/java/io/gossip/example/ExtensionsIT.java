@@ -6,7 +6,6 @@ import static org.awaitility.Awaitility.await;
 import io.gossip.Gossip;
 import io.gossip.GossipBuilder;
 import io.gossip.GossipNode;
-import io.gossip.interop.Loopback;
 import io.gossip.transport.netty.NettyTransport;
 import io.gossip.transport.netty.NettyTransportConfig;
 import io.gossip.wire.Message;
@@ -26,41 +25,11 @@ import org.junit.jupiter.api.io.TempDir;
 /** The examples of extensions, each in a cluster. */
 class ExtensionsIT {
 
-    private static final String SERVICE = "_gossip._tcp.shop.default.svc.cluster.local";
-
     private final Deque<GossipNode> nodes = new ArrayDeque<>();
 
     @AfterEach
     void closeAll() {
         nodes.forEach(GossipNode::shutdown);
-    }
-
-    /** The second node finds the first only after the record has changed: it is looked up again. */
-    @Test
-    void findsNodesBySrvRecords() throws Exception {
-        try (DnsServer dns = new DnsServer()) {
-            GossipNode first = start(builder());
-            dns.srv(SERVICE, "pod-1.shop.default.svc.cluster.local", Loopback.freePort());
-            dns.a("pod-1.shop.default.svc.cluster.local", "127.0.0.1");
-            GossipNode second = start(builder().seeds(SERVICE).resolver(new DnsRecords(dns.url())));
-            dns.srv(SERVICE, "pod-1.shop.default.svc.cluster.local", port(second), port(first));
-            awaitMeeting();
-        }
-    }
-
-    @Test
-    void findsThePodsOfAHeadlessService() throws Exception {
-        try (DnsServer dns = new DnsServer()) {
-            dns.a("shop.default.svc.cluster.local", "127.0.0.1", "127.0.0.2");
-            int port = Loopback.freePort();
-            for (String pod : new String[] {"127.0.0.1", "127.0.0.2"}) {
-                start(builder()
-                        .bind(pod, port)
-                        .seeds("shop.default.svc.cluster.local")
-                        .resolver(new DnsRecords(dns.url())));
-            }
-            awaitMeeting();
-        }
     }
 
     @Test

@@ -4,6 +4,7 @@ import io.gossip.Gossip;
 import io.gossip.GossipBuilder;
 import io.gossip.GossipNode;
 import io.gossip.discovery.ServiceCatalog;
+import io.gossip.memberlist.Cidr;
 import io.gossip.memberlist.MemberlistMetrics;
 import io.gossip.serf.Serf;
 import io.gossip.spring.boot.event.GossipEventPublisher;
@@ -16,6 +17,7 @@ import io.gossip.wire.Compressor;
 import io.micrometer.observation.ObservationRegistry;
 import java.net.InetAddress;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -109,6 +111,11 @@ public final class GossipAutoConfiguration {
         }
         if (properties.advertiseAddress() != null) {
             builder.advertise(properties.advertiseAddress(), properties.advertisePort());
+        }
+        if (properties.allowedNetworks() != null) {
+            List<Cidr> networks =
+                    properties.allowedNetworks().stream().map(Cidr::parse).toList();
+            builder.memberlist(memberlist -> memberlist.allowedNetworks(networks));
         }
         if (properties.snapshotFile() != null) {
             builder.snapshotFile(Path.of(properties.snapshotFile()));

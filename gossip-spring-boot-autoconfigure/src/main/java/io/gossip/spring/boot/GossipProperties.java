@@ -60,6 +60,8 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param registration The service that this application offers.
  * @param loadbalancer Calls to other services.
  * @param failFast Whether the start fails if no seed answers. The first node of a cluster cannot start with it.
+ * @param allowedNetworks Networks in which members must have their address, such as 10.0.0.0/8 or fd00::/8. By default
+ *     any.
  */
 @ConfigurationProperties("gossip")
 public record GossipProperties(
@@ -85,7 +87,8 @@ public record GossipProperties(
         @Nullable Integer expectedMembers,
         @DefaultValue Registration registration,
         @DefaultValue Loadbalancer loadbalancer,
-        @DefaultValue("false") boolean failFast) {
+        @DefaultValue("false") boolean failFast,
+        @Nullable List<String> allowedNetworks) {
 
     /** Blanks, including the invisible characters in text copied from web pages, and quotes. */
     private static final Pattern AROUND = Pattern.compile("^[\\s\\p{Z}\\p{Cf}\"']+|[\\s\\p{Z}\\p{Cf}\"']+$");
@@ -116,6 +119,7 @@ public record GossipProperties(
      * @param registration see above
      * @param loadbalancer see above
      * @param failFast see above
+     * @param allowedNetworks see above
      */
     @ConstructorBinding
     public GossipProperties {
@@ -128,10 +132,11 @@ public record GossipProperties(
         label = label == null ? null : text(label);
         compressors = compressors == null || texts(compressors).isEmpty() ? null : texts(compressors);
         tags = stripped(tags);
+        allowedNetworks = allowedNetworks == null || texts(allowedNetworks).isEmpty() ? null : texts(allowedNetworks);
     }
 
     /**
-     * Settings of a node that also starts if no seed answers. Kept for compatibility.
+     * Settings of a node that also starts if no seed answers, and allows any network. Kept for compatibility.
      *
      * @param enabled see above
      * @param nodeName see above
@@ -202,7 +207,8 @@ public record GossipProperties(
                 expectedMembers,
                 registration,
                 loadbalancer,
-                false);
+                false,
+                null);
     }
 
     /**

@@ -79,6 +79,7 @@ class PropertyRulesTest {
     @ValueSource(
             strings = {
                 "node-name",
+                "allowed-networks",
                 "bind-address",
                 "bind-port",
                 "port-fallback",

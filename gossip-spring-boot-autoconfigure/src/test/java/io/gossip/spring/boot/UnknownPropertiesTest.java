@@ -59,6 +59,8 @@ class UnknownPropertiesTest {
                 "gossip.tags.port-range",
                 "gossip.tags[a.b]",
                 "gossip.registration.metadata.seed",
+                "gossip.agent.eureka.enabled",
+                "gossip.agent.port",
                 "gossip.interop.matrix",
                 "gossip.girls.season",
                 "gossip.home",

@@ -21,6 +21,7 @@ final class ConfigurationFailureAnalyzer extends AbstractFailureAnalyzer<Configu
             Map.entry("bind", "gossip.bind-address"),
             Map.entry("advertise", "gossip.advertise-address"),
             Map.entry("seeds", "gossip.seeds"),
+            Map.entry("allowedNetworks", "gossip.allowed-networks"),
             Map.entry("snapshotFile", "gossip.snapshot-file"),
             Map.entry("label", "gossip.label"),
             Map.entry("compressors", "gossip.compressors"),

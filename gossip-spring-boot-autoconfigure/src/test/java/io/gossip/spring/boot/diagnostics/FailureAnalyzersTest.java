@@ -49,6 +49,18 @@ class FailureAnalyzersTest {
     }
 
     @Test
+    void reportsAMalformedNetworkAndNetworksWithoutThisNode() {
+        FailureAnalysis malformed = fail("--gossip.bind-port=0", "--gossip.allowed-networks=127.0.0.0/8,10.0.0.1");
+        assertThat(malformed.getDescription()).contains("'gossip.allowed-networks", "is '10.0.0.1' (set in");
+        assertThat(malformed.getAction()).endsWith("must be networks such as 10.0.0.0/8 or fd00::/8.");
+
+        assertThat(fail("--gossip.bind-port=0", "--gossip.allowed-networks=10.0.0.0/8")
+                        .getAction())
+                .startsWith(
+                        "The property 'gossip.allowed-networks' must be networks of which one contains the address");
+    }
+
+    @Test
     void listsTheProfiles() {
         FailureAnalysis analysis = fail("--gossip.profile=moon");
 

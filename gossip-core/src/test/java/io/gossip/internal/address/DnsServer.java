@@ -1,4 +1,4 @@
-package io.gossip.example;
+package io.gossip.internal.address;
 
 import java.io.ByteArrayOutputStream;
 import java.io.DataOutputStream;
@@ -18,11 +18,14 @@ import java.util.stream.IntStream;
 /** A DNS server on loopback for a few SRV and A records. */
 final class DnsServer implements AutoCloseable {
 
+    private static final String A = "1 ";
+    private static final String SRV = "33 ";
+
     private final Map<String, List<byte[]>> records = new ConcurrentHashMap<>();
     private final DatagramSocket socket;
 
-    DnsServer() throws IOException {
-        socket = new DatagramSocket(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
+    DnsServer(int port) throws IOException {
+        socket = new DatagramSocket(new InetSocketAddress(InetAddress.getLoopbackAddress(), port));
         Thread thread = new Thread(this::serve, "dns-server");
         thread.setDaemon(true);
         thread.start();
@@ -33,14 +36,14 @@ final class DnsServer implements AutoCloseable {
     }
 
     void a(String name, String... ips) {
-        records.put(name, List.of(ips).stream().map(DnsServer::ip).toList());
+        records.put(A + name, List.of(ips).stream().map(DnsServer::ip).toList());
     }
 
     void srv(String name, String target, int... ports) {
         records.put(
-                name,
+                SRV + name,
                 IntStream.of(ports)
-                        .mapToObj(port -> ByteBuffer.allocate(target.length() + 8)
+                        .mapToObj(port -> ByteBuffer.allocate(labels(target).length + 6)
                                 .putInt(0) // priority and weight
                                 .putShort((short) port)
                                 .put(labels(target))
@@ -79,7 +82,7 @@ final class DnsServer implements AutoCloseable {
             name.append(name.isEmpty() ? "" : ".").append(new String(label, StandardCharsets.US_ASCII));
         }
         short type = query.getShort();
-        List<byte[]> found = records.getOrDefault(name.toString(), List.of());
+        List<byte[]> found = records.getOrDefault(type + " " + name, List.of());
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         DataOutputStream out = new DataOutputStream(bytes);
         for (int field : new int[] {id, 0x8580, 1, found.size(), 0, 0}) {
@@ -105,7 +108,11 @@ final class DnsServer implements AutoCloseable {
         }
     }
 
+    /** The root is written as an empty name. */
     private static byte[] labels(String name) {
+        if (name.isEmpty()) {
+            return new byte[1];
+        }
         ByteBuffer out = ByteBuffer.allocate(name.length() + 2);
         for (String label : name.split("\\.", -1)) {
             out.put((byte) label.length()).put(label.getBytes(StandardCharsets.US_ASCII));
