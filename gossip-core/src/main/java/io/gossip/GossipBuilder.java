@@ -13,6 +13,7 @@ import io.gossip.micrometer.internal.MetricsRelay;
 import io.gossip.runtime.ConfigurationException;
 import io.gossip.runtime.DaemonThreadFactory;
 import io.gossip.runtime.netty.NettyEventLoops;
+import io.gossip.serf.Member;
 import io.gossip.serf.SerfConfig;
 import io.gossip.serf.SerfEvent;
 import io.gossip.transport.AddressLookup;
@@ -589,13 +590,30 @@ public final class GossipBuilder {
      * seeds, {@link #joinLocalNodes}, the label, keys, certificates, extensions and the profile are used. Waits for the seeds, but no longer than one exchange of
      * state with a seed may take.
      *
-     * @param service a service name, case-insensitive; the search ends with the first seed that knows it
+     * @param service a service name, case-insensitive; the search ends with the first seed that knows it, or any service if the name is empty
      * @return the services found so far
      * @throws ConfigurationException naming the first invalid setting, its value and what is allowed
      * @throws java.io.UncheckedIOException if no seed answers, with the reason for each
      */
     public Catalog lookup(String service) {
         NodePlan plan = plan();
+        return ServiceLookup.services(prepareLookup(plan), plan, service);
+    }
+
+    /**
+     * Asks the seeds for the members of their cluster, in the same way as {@link #lookup}. The search ends with the first seed that knows
+     * another member.
+     *
+     * @return the members that have not left or failed, sorted by name
+     * @throws ConfigurationException naming the first invalid setting, its value and what is allowed
+     * @throws java.io.UncheckedIOException if no seed answers, with the reason for each
+     */
+    public List<Member> lookupMembers() {
+        NodePlan plan = plan();
+        return ServiceLookup.members(prepareLookup(plan), plan);
+    }
+
+    private MemberlistConfig prepareLookup(NodePlan plan) {
         MemberlistConfig config = plan.config().memberlist();
         if (joinLocalNodes && config.rejoin().seeds().isEmpty()) {
             config = config.toBuilder()
@@ -603,7 +621,7 @@ public final class GossipBuilder {
                     .build();
         }
         plan.awaitCertificate();
-        return ServiceLookup.ask(config, plan, service);
+        return config;
     }
 
     /** Waits for a node; if it cannot start, throws the cause. */

@@ -5,20 +5,25 @@ import io.gossip.memberlist.MemberlistConfig;
 import io.gossip.memberlist.Node;
 import io.gossip.memberlist.StateQuery;
 import io.gossip.runtime.netty.NettyEventLoop;
+import io.gossip.serf.Cause;
 import io.gossip.serf.Member;
 import io.gossip.serf.MemberStatus;
 import io.gossip.serf.Tags;
 import io.gossip.transport.JdkResolver;
 import io.gossip.transport.Transport;
+import io.gossip.wire.NodeState;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.security.SecureRandom;
 import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
 import java.util.concurrent.CompletionException;
+import java.util.function.Predicate;
 
-/** Reads a cluster's services from its seeds, for a program that is not a member. */
+/** Reads a cluster's services or members from its seeds, for a program that is not a member. */
 final class ServiceLookup {
 
     private static final String THREAD = "gossip-lookup";
@@ -30,11 +35,25 @@ final class ServiceLookup {
      *
      * @param config the seeds and the cluster's message framing
      * @param plan provides the transport and finds the addresses of the seeds
-     * @param service a service name, case-insensitive
+     * @param service a service name, case-insensitive; empty for any
      * @return the services found so far
      * @throws UncheckedIOException if no seed answers, with the reason for each
      */
-    static Catalog ask(MemberlistConfig config, NodePlan plan, String service) {
+    static Catalog services(MemberlistConfig config, NodePlan plan, String service) {
+        Predicate<String> wanted = name -> service.isEmpty() || service.equalsIgnoreCase(name);
+        return catalog(
+                ask(config, plan, nodes -> catalog(nodes).services().stream().anyMatch(wanted)));
+    }
+
+    /** Like {@link #services}. A seed that is alone may just have started, so the others are then waited for. */
+    static List<Member> members(MemberlistConfig config, NodePlan plan) {
+        return ask(config, plan, nodes -> nodes.size() > 1).stream()
+                .map(ServiceLookup::member)
+                .sorted(Comparator.comparing(Member::name))
+                .toList();
+    }
+
+    private static List<Node> ask(MemberlistConfig config, NodePlan plan, Predicate<Collection<Node>> enough) {
         NodeLoops loops = NodeLoops.of(null, THREAD);
         try {
             NettyEventLoop loop = loops.loop();
@@ -45,14 +64,8 @@ final class ServiceLookup {
             try {
                 JdkResolver resolver = new JdkResolver(
                         loop, JdkResolver.newExecutor(THREAD), config.streams().timeout(), plan.lookup());
-                return catalog(StateQuery.ask(
-                                config,
-                                loop,
-                                transport,
-                                resolver,
-                                new SecureRandom(),
-                                members -> catalog(members).services().stream().anyMatch(service::equalsIgnoreCase))
-                        .join());
+                return StateQuery.ask(config, loop, transport, resolver, new SecureRandom(), enough)
+                        .join();
             } finally {
                 NodePlan.close(transport, loop).join();
             }
@@ -65,15 +78,19 @@ final class ServiceLookup {
         }
     }
 
-    private static Catalog catalog(Collection<Node> members) {
-        return Catalog.of(members.stream()
-                .map(node -> new Member(
-                        node.name(),
-                        node.address(),
-                        Tags.decode(node.meta()),
-                        MemberStatus.ALIVE,
-                        node.versions(),
-                        node.incarnation()))
-                .toList());
+    private static Catalog catalog(Collection<Node> nodes) {
+        return Catalog.of(nodes.stream().map(ServiceLookup::member).toList());
+    }
+
+    private static Member member(Node node) {
+        return new Member(
+                node.name(),
+                node.address(),
+                Tags.decode(node.meta()),
+                MemberStatus.ALIVE,
+                node.versions(),
+                node.incarnation(),
+                node.state() == NodeState.SUSPECT,
+                Cause.UNKNOWN);
     }
 }

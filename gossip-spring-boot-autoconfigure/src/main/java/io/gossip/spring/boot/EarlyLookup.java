@@ -1,7 +1,12 @@
 package io.gossip.spring.boot;
 
+import io.gossip.GossipBuilder;
 import io.gossip.discovery.Catalog;
+import io.gossip.serf.Member;
+import java.util.List;
+import java.util.Optional;
 import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.core.env.Environment;
 
 /** Looks up services in the cluster before the application context, and therefore the node, exists. */
 public final class EarlyLookup {
@@ -18,15 +23,41 @@ public final class EarlyLookup {
      * @throws java.io.UncheckedIOException if no seed answers; the message has the reason for each seed
      */
     public static Catalog services(Binder binder, String service) {
+        return client(binder).map(client -> client.lookup(service)).orElse(Catalog.EMPTY);
+    }
+
+    /**
+     * Asks the same seeds for the members, as {@link io.gossip.GossipBuilder#lookupMembers} does.
+     *
+     * @param binder the properties known so far
+     * @return the living members; empty if gossip is disabled or there are no seeds
+     * @throws io.gossip.runtime.ConfigurationException if a property is invalid
+     * @throws java.io.UncheckedIOException if no seed answers; the message has the reason for each seed
+     */
+    public static List<Member> members(Binder binder) {
+        return client(binder).map(GossipBuilder::lookupMembers).orElse(List.of());
+    }
+
+    /**
+     * Logs a warning for each misspelled property, as the start of a node does.
+     *
+     * @param environment all properties
+     * @throws io.gossip.runtime.ConfigurationException if a misspelled property is meant to turn on encryption
+     */
+    public static void checkNames(Environment environment) {
+        UnknownProperties.check(environment, GossipProperties.of(Binder.get(environment)));
+    }
+
+    private static Optional<GossipBuilder> client(Binder binder) {
         GossipProperties properties = GossipProperties.of(binder);
         if (!properties.enabled()) {
-            return Catalog.EMPTY;
+            return Optional.empty();
         }
         NodeSettings settings = NodeSettings.of(properties, null);
         if (settings.seeds().isEmpty() && !settings.joinLocalNodes()) {
-            return Catalog.EMPTY;
+            return Optional.empty();
         }
-        return GossipAutoConfiguration.client(properties, settings, bundle -> NodeCertificate.of(bundle, binder))
-                .lookup(service);
+        return Optional.of(
+                GossipAutoConfiguration.client(properties, settings, bundle -> NodeCertificate.of(bundle, binder)));
     }
 }
