@@ -70,7 +70,7 @@ class ConfigurationDocumentationTest {
     }
 
     private static boolean isOurs(String property) {
-        return property.startsWith("gossip.") || property.matches("management\\..*\\.gossip(page)?\\..*");
+        return property.startsWith("gossip.") || property.matches("management\\..*\\.gossip(page|targets)?\\..*");
     }
 
     private static JsonNode metadata() throws IOException {

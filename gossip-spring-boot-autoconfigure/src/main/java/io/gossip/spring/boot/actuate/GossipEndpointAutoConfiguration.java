@@ -1,6 +1,7 @@
 package io.gossip.spring.boot.actuate;
 
 import io.gossip.GossipNode;
+import io.gossip.runtime.Subscription;
 import io.gossip.serf.Serf;
 import io.gossip.spring.boot.GossipAutoConfiguration;
 import io.gossip.spring.boot.GossipProperties;
@@ -25,9 +26,10 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.ImportRuntimeHints;
+import org.springframework.context.annotation.Lazy;
 import org.springframework.core.env.Environment;
 
-/** The actuator endpoints {@code gossip} and {@code gossippage}, and a function that hides the encryption key in all endpoints. */
+/** The actuator endpoints {@code gossip}, {@code gossippage} and {@code gossiptargets}, and a function that hides the encryption key in all endpoints. */
 @AutoConfiguration(after = GossipAutoConfiguration.class)
 @ConditionalOnClass({Endpoint.class, ConditionalOnAvailableEndpoint.class})
 @ConditionalOnBean(GossipNode.class)
@@ -57,7 +59,7 @@ public final class GossipEndpointAutoConfiguration {
     /** Needs no exposed endpoint {@code gossip}. Its path can be changed by a property. */
     @Bean
     @ConditionalOnAvailableEndpoint
-    @Conditional(OnClusterVisibleCondition.class)
+    @Conditional(OnClusterVisibleCondition.Page.class)
     GossipPageEndpoint gossipPageEndpoint(
             GossipNode node,
             GossipProperties properties,
@@ -67,6 +69,19 @@ public final class GossipEndpointAutoConfiguration {
         return new GossipPageEndpoint(
                 new PageState(node, properties.expectedMembers(), orNone(avoided)),
                 path.substring(path.lastIndexOf('/') + 1));
+    }
+
+    /** Not lazy: it has to see an instance before that is withdrawn. */
+    @Bean
+    @Lazy(false)
+    @ConditionalOnAvailableEndpoint
+    @Conditional(OnClusterVisibleCondition.Targets.class)
+    GossipTargetsEndpoint gossipTargetsEndpoint(GossipNode node) {
+        Serf serf = node.serf();
+        MonitoredInstances instances = new MonitoredInstances(node.catalog()::current, serf::member, System::nanoTime);
+        Subscription unused = serf.onMembersChanged(instances::update);
+        instances.update();
+        return new GossipTargetsEndpoint(instances);
     }
 
     /** Not for applications that only allow changes by all endpoints: they have known this one as read-only. */

@@ -13,28 +13,45 @@ import org.springframework.core.env.Environment;
 import org.springframework.core.type.AnnotatedTypeMetadata;
 
 /**
- * The page shows the data of the endpoint {@code gossip}, so a setting that switches that endpoint off also switches the
- * page off, unless the same kind of setting asks for the page by name.
+ * Some endpoints show the data of the endpoint {@code gossip} in another form. A setting that switches that endpoint off
+ * also switches them off, unless the same kind of setting asks for them by name.
  */
-final class OnClusterVisibleCondition extends SpringBootCondition {
+abstract class OnClusterVisibleCondition extends SpringBootCondition {
 
     private static final EndpointId DATA = EndpointId.of("gossip");
-    private static final EndpointId PAGE = EndpointId.of("gossippage");
+
+    static final class Page extends OnClusterVisibleCondition {
+        Page() {
+            super("gossippage");
+        }
+    }
+
+    static final class Targets extends OnClusterVisibleCondition {
+        Targets() {
+            super("gossiptargets");
+        }
+    }
+
+    private final String id;
+
+    private OnClusterVisibleCondition(String id) {
+        this.id = id;
+    }
 
     @Override
     public ConditionOutcome getMatchOutcome(ConditionContext context, AnnotatedTypeMetadata metadata) {
         Environment environment = context.getEnvironment();
         if (new PropertiesEndpointAccessResolver(environment).accessFor(DATA, Access.READ_ONLY) == Access.NONE
-                && !environment.containsProperty("management.endpoint.gossippage.access")
-                && !environment.containsProperty("management.endpoint.gossippage.enabled")) {
-            return ConditionOutcome.noMatch(
-                    "the access to the endpoint 'gossip' is none, and management.endpoint.gossippage.access is not set");
+                && !environment.containsProperty("management.endpoint." + id + ".access")
+                && !environment.containsProperty("management.endpoint." + id + ".enabled")) {
+            return ConditionOutcome.noMatch("the access to the endpoint 'gossip' is none, and management.endpoint." + id
+                    + ".access is not set");
         }
-        if (names(environment, "exclude", DATA) && !names(environment, "include", PAGE)) {
+        if (names(environment, "exclude", DATA) && !names(environment, "include", EndpointId.of(id))) {
             return ConditionOutcome.noMatch(
-                    "the endpoint 'gossip' is excluded from the web, and 'gossippage' is not included by name");
+                    "the endpoint 'gossip' is excluded from the web, and '" + id + "' is not included by name");
         }
-        return ConditionOutcome.match("the page shows nothing that is switched off");
+        return ConditionOutcome.match("the endpoint shows nothing that is switched off");
     }
 
     private static boolean names(Environment environment, String list, EndpointId endpoint) {

@@ -1,0 +1,112 @@
+package io.gossip.spring.boot.actuate;
+
+import io.gossip.discovery.Catalog;
+import io.gossip.discovery.ServiceInstance;
+import io.gossip.discovery.ServiceTags;
+import io.gossip.serf.Member;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/**
+ * The instances that monitoring should watch: those that callers see, and those that they no longer see although nobody
+ * has shut them down. An alert about a target that is down ends when the target is no longer listed.
+ *
+ * <p>An unready member does not announce its service, so this class remembers what it offered last.
+ */
+final class MonitoredInstances {
+
+    /** Longer than alerts usually wait before they fire. */
+    static final Duration KEPT_FOR = Duration.ofMinutes(30);
+
+    enum State {
+        UP,
+        SUSPECTED,
+        UNREADY,
+        FAILED
+    }
+
+    record Monitored(ServiceInstance instance, State state) {}
+
+    /** An instance that is not in the catalog, and when it was last known to exist. */
+    private record Missing(ServiceInstance instance, State state, long nanos) {}
+
+    private final Supplier<Catalog> catalog;
+    private final Function<String, Optional<Member>> members;
+    private final LongSupplier nanoTime;
+
+    private Catalog offered = Catalog.EMPTY;
+    private List<Missing> missing = List.of();
+
+    MonitoredInstances(Supplier<Catalog> catalog, Function<String, Optional<Member>> members, LongSupplier nanoTime) {
+        this.catalog = catalog;
+        this.members = members;
+        this.nanoTime = nanoTime;
+    }
+
+    /** Sorted by service and id. */
+    synchronized List<Monitored> current() {
+        update();
+        return Stream.concat(
+                        instances(offered).map(up -> new Monitored(up, up.suspected() ? State.SUSPECTED : State.UP)),
+                        missing.stream().map(gone -> new Monitored(gone.instance, gone.state)))
+                .sorted(Comparator.comparing(
+                        Monitored::instance,
+                        Comparator.comparing(ServiceInstance::service).thenComparing(ServiceInstance::instanceId)))
+                .toList();
+    }
+
+    /** To be called whenever the members change. */
+    @SuppressWarnings("ReferenceEquality") // the catalog is the same object until a service changes
+    synchronized void update() {
+        long nanos = nanoTime.getAsLong();
+        Catalog now = catalog.get();
+        List<Missing> candidates = new ArrayList<>(missing);
+        if (now != offered) {
+            instances(offered).forEach(instance -> candidates.add(new Missing(instance, State.UP, nanos)));
+            // A successor has the address of an instance, or its id.
+            Set<List<Object>> taken = new HashSet<>();
+            instances(now).forEach(instance -> taken.addAll(List.of(address(instance), id(instance))));
+            candidates.removeIf(gone -> taken.contains(address(gone.instance)) || taken.contains(id(gone.instance)));
+            offered = now;
+        }
+        missing = candidates.stream()
+                .flatMap(gone -> explain(gone, nanos).stream())
+                .filter(gone -> nanos - gone.nanos < KEPT_FOR.toNanos())
+                .toList();
+    }
+
+    /** Empty if the instance has left. */
+    private Optional<Missing> explain(Missing gone, long nanos) {
+        return members.apply(gone.instance.member()).map(member -> switch (member.status()) {
+            case ALIVE -> new Missing(gone.instance, State.UNREADY, waits(member, gone.instance) ? nanos : gone.nanos);
+            case FAILED -> new Missing(gone.instance, State.FAILED, gone.state == State.FAILED ? gone.nanos : nanos);
+            default -> null;
+        });
+    }
+
+    /** A member that offers nothing keeps the port of its first service in its tags. */
+    private static boolean waits(Member member, ServiceInstance instance) {
+        return Integer.toString(instance.port()).equals(member.tags().get(ServiceTags.PORT));
+    }
+
+    private static List<Object> address(ServiceInstance instance) {
+        return List.of(instance.host(), instance.port());
+    }
+
+    private static List<Object> id(ServiceInstance instance) {
+        return List.of(instance.service(), instance.instanceId());
+    }
+
+    private static Stream<ServiceInstance> instances(Catalog catalog) {
+        return catalog.services().stream().flatMap(service -> catalog.instances(service).stream());
+    }
+}
