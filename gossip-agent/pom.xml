@@ -35,11 +35,6 @@
             <artifactId>micrometer-registry-prometheus</artifactId>
             <scope>runtime</scope>
         </dependency>
-        <!-- Some Eureka clients read XML. -->
-        <dependency>
-            <groupId>tools.jackson.dataformat</groupId>
-            <artifactId>jackson-dataformat-xml</artifactId>
-        </dependency>
         <!-- JUnit, AssertJ, Awaitility and Spring's test support. -->
         <dependency>
             <groupId>org.springframework.boot</groupId>

@@ -1,15 +1,46 @@
 package io.gossip.agent;
 
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.util.Map;
 import org.springframework.boot.SpringApplication;
-import org.springframework.boot.autoconfigure.SpringBootApplication;
+import org.springframework.core.io.ClassPathResource;
 
-/** The main class of the agent. */
-@SpringBootApplication(proxyBeanMethods = false)
+/** The main class: prints the help, asks a seed, or runs a node. */
 final class GossipAgent {
+
+    /** Not {@code application}: a sidecar may run in the folder of a Spring application, whose settings are not its own. */
+    static final Map<String, Object> CONFIG_NAME = Map.of("spring.config.name", "gossip-agent");
 
     private GossipAgent() {}
 
-    public static void main(String[] args) {
-        SpringApplication.run(GossipAgent.class, args);
+    public static void main(String[] args) throws IOException {
+        CommandLine line;
+        try {
+            line = CommandLine.parse(args);
+        } catch (CommandLine.UsageException e) {
+            System.err.println(e.getMessage() + ". See --help.");
+            System.exit(ExitStatus.INVALID.code());
+            return;
+        }
+        switch (line.command()) {
+            case HELP ->
+                System.out.print(new ClassPathResource("help.txt", GossipAgent.class)
+                        .getContentAsString(StandardCharsets.UTF_8));
+            case MEMBERS, SERVICES -> {
+                Lookup.logWarningsToStandardError();
+                PrintStream out = new PrintStream(System.out, true, StandardCharsets.UTF_8);
+                System.exit(new Lookup(line, out, System.err).run().code());
+            }
+            case RUN -> application().run(args);
+        }
+    }
+
+    static SpringApplication application() {
+        SpringApplication application = new SpringApplication(AgentConfiguration.class);
+        application.setDefaultProperties(CONFIG_NAME);
+        application.addListeners(new AgentDefaults());
+        return application;
     }
 }

@@ -1,0 +1,93 @@
+package io.gossip.agent;
+
+import io.gossip.runtime.ConfigurationException;
+import io.gossip.spring.boot.GossipProperties;
+import java.util.HashMap;
+import java.util.Map;
+import org.springframework.boot.context.event.ApplicationEnvironmentPreparedEvent;
+import org.springframework.boot.context.logging.LoggingApplicationListener;
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.context.ApplicationListener;
+import org.springframework.core.Ordered;
+import org.springframework.core.env.Environment;
+import org.springframework.core.env.MapPropertySource;
+
+/** Adds the defaults of the agent below the user's properties. They depend on what the agent is used for. */
+final class AgentDefaults implements ApplicationListener<ApplicationEnvironmentPreparedEvent>, Ordered {
+
+    private static final String REGISTRATION = "gossip.registration.";
+
+    private static final Map<String, Object> GENERAL = Map.of(
+            "spring.application.name", "gossip-agent",
+            "spring.main.banner-mode", "off",
+            "spring.main.keep-alive", true,
+            "logging.level.root", "warn",
+            "logging.level.io.gossip", "info",
+            "logging.pattern.console", "%d{yyyy-MM-dd'T'HH:mm:ss.SSSXXX} %-5level %msg%n%ex",
+            "server.port", 7980,
+            // Others can reach this server, so nothing on it may change the cluster.
+            "management.endpoints.web.exposure.include", "health,prometheus,gossip,gossippage,gossiptargets");
+
+    /** After the files have been read, and before the levels of the log are. */
+    @Override
+    public int getOrder() {
+        return LoggingApplicationListener.DEFAULT_ORDER - 1;
+    }
+
+    @Override
+    public void onApplicationEvent(ApplicationEnvironmentPreparedEvent event) {
+        Map<String, Object> defaults = of(event.getEnvironment());
+        event.getEnvironment().getPropertySources().addLast(new MapPropertySource("the agent's defaults", defaults));
+    }
+
+    static Map<String, Object> of(Environment environment) {
+        Binder binder = Binder.get(environment);
+        AgentProperties agent = AgentProperties.of(environment);
+        GossipProperties gossip = GossipProperties.of(binder);
+        AgentProperties.requireNode(gossip);
+        Map<String, Object> defaults = new HashMap<>(GENERAL);
+        // A machine may run many sidecars and writers of files, which cannot all have the same port.
+        if ((agent.check() != null || agent.file() != null)
+                && AgentProperties.text(binder, "server.port").isEmpty()) {
+            defaults.put("spring.main.web-application-type", "none");
+        }
+        if (agent.check() != null) {
+            checkSidecar(gossip.registration(), binder);
+            defaults.putAll(ofSidecar(agent.check(), gossip.registration()));
+        }
+        return defaults;
+    }
+
+    private static void checkSidecar(GossipProperties.Registration registration, Binder binder) {
+        String ifSidecar = " if " + AgentProperties.CHECK + " is set";
+        if (!registration.enabled()) {
+            throw new ConfigurationException(REGISTRATION + "enabled", false, "true" + ifSidecar);
+        }
+        if (registration.serviceName() == null
+                && AgentProperties.text(binder, "spring.application.name").isEmpty()) {
+            throw new ConfigurationException(
+                    REGISTRATION + "service-name", "missing", "the name of the service" + ifSidecar);
+        }
+        String status = REGISTRATION + "initial-status";
+        if (binder.bind(status, String.class).isBound()) {
+            throw new ConfigurationException(
+                    status, "'" + AgentProperties.text(binder, status) + "'", "absent" + ifSidecar);
+        }
+    }
+
+    /** The registration describes the checked process, and nothing of the agent's own web server. */
+    private static Map<String, Object> ofSidecar(Check check, GossipProperties.Registration registration) {
+        Map<String, Object> defaults = new HashMap<>();
+        defaults.put(REGISTRATION + "initial-status", "OUT_OF_SERVICE");
+        defaults.put(REGISTRATION + "port", check.port());
+        defaults.put(
+                REGISTRATION + "secure",
+                check.isSecure() && (registration.port() == null || registration.port() == check.port()));
+        if (!check.isOnThisMachine()) {
+            defaults.put(REGISTRATION + "host", check.host());
+        }
+        defaults.put(REGISTRATION + "report-errors", false);
+        defaults.put("spring.cloud.service-registry.auto-registration.register-management", false);
+        return defaults;
+    }
+}
