@@ -23,6 +23,7 @@
     <description>Applications that use the starter beside other libraries and servers.</description>
 
     <modules>
+        <module>agent</module>
         <module>clients</module>
         <module>config</module>
         <module>containers</module>
