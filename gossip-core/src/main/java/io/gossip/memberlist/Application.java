@@ -40,6 +40,7 @@ final class Application {
     private final long patienceNanos;
     private final int maxPayloadBytes;
     private Consumer<Node> onChange = node -> {};
+    private Consumer<String> onNewSnapshot = name -> {};
     private Bytes ackPayload = Bytes.EMPTY;
     private boolean askedForPayload;
     private boolean closed;
@@ -84,6 +85,16 @@ final class Application {
         onChange = follower;
     }
 
+    /** Sets who receives the name of each node whose {@link MemberEntry#snapshot} has changed. */
+    void onNewSnapshot(Consumer<String> follower) {
+        onNewSnapshot = follower;
+    }
+
+    /** A further node reports a suspect. That is no event. */
+    void reportedAgain(String name) {
+        onNewSnapshot.accept(name);
+    }
+
     void joined(Node node) {
         changed(Kind.JOINED, node);
     }
@@ -110,6 +121,7 @@ final class Application {
 
     private void changed(Kind kind, Node node) {
         changes++;
+        onNewSnapshot.accept(node.name());
         MemberChange change = new MemberChange(kind, node);
         change.tell(watcher);
         calls.tell(change, metrics::eventFolded);

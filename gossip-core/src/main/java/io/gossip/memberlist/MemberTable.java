@@ -36,8 +36,8 @@ final class MemberTable {
     private final MemberlistMetrics metrics;
     private final Map<String, MemberEntry> byName = new HashMap<>();
 
-    /** Filled when it is needed, which is only with certificates, and emptied when it becomes outdated. */
-    private final Map<InetSocketAddress, MemberEntry> byAddress = new HashMap<>();
+    /** The members at each address; null until it is first needed. */
+    private @Nullable Map<InetSocketAddress, List<MemberEntry>> byAddress;
 
     private final List<MemberEntry> order = new ArrayList<>();
     private final int[] countByState = new int[NodeState.values().length];
@@ -53,17 +53,33 @@ final class MemberTable {
         return byName.get(name);
     }
 
-    /** The member at an address. */
+    /** The member at an address; the latest one if it has taken over the address of another. */
     @Nullable
     MemberEntry memberAt(InetSocketAddress address) {
-        if (byAddress.isEmpty()) {
-            for (MemberEntry entry : order) {
-                if (!entry.isGone()) {
-                    byAddress.putIfAbsent(entry.address.socketAddress(), entry);
-                }
-            }
+        Map<InetSocketAddress, List<MemberEntry>> index = byAddress;
+        if (index == null) {
+            index = new HashMap<>();
+            byAddress = index;
+            order.forEach(this::index);
         }
-        return byAddress.get(address);
+        List<MemberEntry> there = index.get(address);
+        return there == null ? null : there.get(there.size() - 1);
+    }
+
+    private void index(MemberEntry entry) {
+        if (byAddress != null && !entry.isGone()) {
+            byAddress
+                    .computeIfAbsent(entry.address.socketAddress(), free -> new ArrayList<>(1))
+                    .add(entry);
+        }
+    }
+
+    private void unindex(MemberEntry entry) {
+        if (byAddress != null) {
+            byAddress.computeIfPresent(
+                    entry.address.socketAddress(),
+                    (address, there) -> there.remove(entry) && there.isEmpty() ? null : there);
+        }
     }
 
     /** All nodes in probe order, including those that are gone. */
@@ -100,7 +116,7 @@ final class MemberTable {
      */
     void add(MemberEntry entry) {
         byName.put(entry.name, entry);
-        byAddress.clear();
+        index(entry);
         order.add(entry);
         recount(entry.state(), 1);
         Collections.swap(order, random.nextInt(order.size()), order.size() - 1);
@@ -111,17 +127,19 @@ final class MemberTable {
         recount(entry.state(), -1);
         recount(state, 1);
         entry.state(state, nowNanos);
-        byAddress.clear();
         if (wasGone && state.isMember()) {
+            index(entry);
             listeners.forEach(listener -> listener.joined(entry));
         } else if (!wasGone && !state.isMember()) {
+            unindex(entry);
             listeners.forEach(listener -> listener.gone(entry));
         }
     }
 
     void changeAddress(MemberEntry entry, Address address) {
+        unindex(entry);
         entry.address = address;
-        byAddress.clear();
+        index(entry);
     }
 
     void listen(Listener listener) {

@@ -35,6 +35,7 @@ public final class Memberlist implements AutoCloseable {
     private final Inbox inbox;
     private final MemberlistNode node;
     private final UserBroadcasts broadcasts;
+    private final PublishedNodes published;
     private final DirectedBroadcasts directed;
     private final StoredMeta meta;
     private long publishedChanges;
@@ -66,6 +67,7 @@ public final class Memberlist implements AutoCloseable {
                 new DelegateCalls.OffLoop(environment.loop(), outbox, delegate.events(), config.input()),
                 metrics);
         this.broadcasts = new UserBroadcasts(node);
+        this.published = node.publishNodes();
         this.directed = new DirectedBroadcasts(node, environment.loop(), config.gossip());
         this.inbox = new Inbox(environment.loop(), outbox, done -> {
             directed.stop();
@@ -378,7 +380,7 @@ public final class Memberlist implements AutoCloseable {
             return false;
         }
         publishedChanges = node.changes();
-        view = new View(new NamedList<>(node.members(), Node::name), node.localNode());
+        view = new View(published.current(), node.localNode());
         return true;
     }
 

@@ -496,6 +496,11 @@ public final class MemberlistNode {
         return parts.table.memberCount() <= 1;
     }
 
+    /** Follows the members from now on. Must be called before the start, and at most once. */
+    PublishedNodes publishNodes() {
+        return new PublishedNodes(parts.table, parts.application);
+    }
+
     /** Number of membership changes so far. */
     long changes() {
         return parts.application.changes();
@@ -618,6 +623,7 @@ public final class MemberlistNode {
     /** The reason why nothing may be sent to an address, or null. With requireNodeNames, the name of its node must be known. */
     private @Nullable String refusal(Address to) {
         if (!config.admission().requireNodeNames()
+                || parts.table.memberAt(to.socketAddress()) != null
                 || parts.table.entries().stream().anyMatch(entry -> entry.address.equals(to))) {
             return null;
         }

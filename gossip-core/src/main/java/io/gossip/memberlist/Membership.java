@@ -417,6 +417,7 @@ final class Membership {
         boolean later = message.incarnation() > entry.incarnation && config.has(Refinement.LATER_SUSPICION_IS_NEW);
         if (running != null && !later) {
             entry.reportedBy(reporter);
+            application.reportedAgain(entry.name);
             if (running.confirm(message.from())) {
                 broadcast(message.node(), message, Membership::doNothing);
             }
@@ -543,10 +544,16 @@ final class Membership {
      * address, it uses this address itself.
      */
     private void warnOfTwin(List<PushPullNode> remote) {
-        List<PushPullNode> others = remote.stream()
-                .filter(node -> node.state() == NodeState.ALIVE && !node.name().equals(config.name()))
-                .toList();
-        if (others.isEmpty() || !others.stream().allMatch(node -> isOwnAddress(node.address()))) {
+        PushPullNode twin = null;
+        for (PushPullNode node : remote) {
+            if (node.state() == NodeState.ALIVE && !node.name().equals(config.name())) {
+                if (!isOwnAddress(node.address())) {
+                    return;
+                }
+                twin = twin == null ? node : twin;
+            }
+        }
+        if (twin == null) {
             return;
         }
         Address shared = self().address;
@@ -560,7 +567,7 @@ final class Membership {
                                     + " do, so that neither reaches the other. Set gossip.advertise-address"
                                     + " (GossipBuilder.advertise) of each to the address of its machine, and publish its"
                                     + " port for UDP and TCP",
-                            Printable.of(others.get(0).name()),
+                            Printable.of(twin.name()),
                             shared));
         }
     }

@@ -1,10 +1,16 @@
 package io.gossip.runtime;
 
+import java.util.AbstractList;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collection;
-import java.util.Collections;
 import java.util.Comparator;
+import java.util.Iterator;
 import java.util.List;
+import java.util.NoSuchElementException;
+import java.util.Objects;
+import java.util.RandomAccess;
+import java.util.function.BiConsumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -12,11 +18,16 @@ import org.jspecify.annotations.Nullable;
  * An immutable snapshot of objects with unique names, which any thread may read. It is sorted by name and finds a name
  * in O(log n).
  *
+ * <p>The objects are stored in short runs. A changed copy shares all runs but one or two with the original, so it is
+ * cheap to make, and to compare with the original.
+ *
  * @param <T> type of the objects
  */
 public final class NamedList<T> {
 
-    private final List<T> all;
+    private static final int LONGEST_RUN = 64;
+
+    private final Runs<T> all;
     private final Function<? super T, String> nameOf;
 
     /**
@@ -28,7 +39,12 @@ public final class NamedList<T> {
     public NamedList(Collection<? extends T> things, Function<? super T, String> nameOf) {
         List<T> sorted = new ArrayList<>(things);
         sorted.sort(Comparator.comparing(nameOf)); // fast if they are already sorted
-        this.all = Collections.unmodifiableList(sorted);
+        this.all = Runs.of(sorted);
+        this.nameOf = nameOf;
+    }
+
+    private NamedList(Function<? super T, String> nameOf, Runs<T> all) {
+        this.all = all;
         this.nameOf = nameOf;
     }
 
@@ -48,20 +64,217 @@ public final class NamedList<T> {
      * @return null if there is none with this name
      */
     public @Nullable T find(String name) {
+        if (all.isEmpty()) {
+            return null;
+        }
+        int run = runFor(name);
+        int place = placeIn(run, name);
+        return place < 0 ? null : all.at(run, place);
+    }
+
+    /**
+     * Adds an object, or replaces the one with its name.
+     *
+     * @param thing the object
+     * @return a changed copy
+     */
+    public NamedList<T> with(T thing) {
+        if (all.isEmpty()) {
+            return new NamedList<>(List.of(thing), nameOf);
+        }
+        String name = nameOf.apply(thing);
+        int run = runFor(name);
+        int place = placeIn(run, name);
+        List<Object> content = new ArrayList<>(Arrays.asList(all.runs[run]));
+        if (place < 0) {
+            content.add(-place - 1, thing);
+        } else {
+            content.set(place, thing);
+        }
+        return new NamedList<>(nameOf, all.replace(run, run + 1, content));
+    }
+
+    /**
+     * Removes an object.
+     *
+     * @param name its name
+     * @return a changed copy; this list if there is no object with this name
+     */
+    public NamedList<T> without(String name) {
+        if (find(name) == null) {
+            return this;
+        }
+        int run = runFor(name);
+        List<Object> content = new ArrayList<>(Arrays.asList(all.runs[run]));
+        content.remove(placeIn(run, name));
+        int end = run + 1;
+        if (content.size() < LONGEST_RUN / 4 && end < all.runs.length) {
+            content.addAll(Arrays.asList(all.runs[end++]));
+        }
+        return new NamedList<>(nameOf, all.replace(run, end, content));
+    }
+
+    /**
+     * Reports how two lists differ, in the order of the names. Objects are compared by identity. If both lists are
+     * results of {@link #all()}, the runs that they share are skipped.
+     *
+     * @param <T> type of the objects
+     * @param before sorted by name
+     * @param after sorted by name
+     * @param nameOf returns the name of an object
+     * @param each receives the old and the new object of a name, or null for the list that has none
+     */
+    public static <T> void changes(
+            List<T> before,
+            List<T> after,
+            Function<? super T, String> nameOf,
+            BiConsumer<@Nullable T, @Nullable T> each) {
+        Cursor<T> old = Runs.of(before).iterator();
+        Cursor<T> now = Runs.of(after).iterator();
+        while (old.hasNext() && now.hasNext()) {
+            if (old.skipShared(now)) {
+                continue;
+            }
+            int order = nameOf.apply(old.peek()).compareTo(nameOf.apply(now.peek()));
+            T one = order <= 0 ? old.next() : null;
+            T other = order >= 0 ? now.next() : null;
+            if (one != other) {
+                each.accept(one, other);
+            }
+        }
+        old.forEachRemaining(removed -> each.accept(removed, null));
+        now.forEachRemaining(added -> each.accept(null, added));
+    }
+
+    /** The run that has this name, or would get it. */
+    private int runFor(String name) {
         int low = 0;
-        int high = all.size() - 1;
+        int high = all.runs.length - 1;
+        while (low < high) {
+            int middle = (low + high + 1) >>> 1;
+            if (nameOf.apply(all.at(middle, 0)).compareTo(name) <= 0) {
+                low = middle;
+            } else {
+                high = middle - 1;
+            }
+        }
+        return low;
+    }
+
+    /** The place of a name in a run, with the results of {@link Arrays#binarySearch(int[], int)}. */
+    private int placeIn(int run, String name) {
+        int low = 0;
+        int high = all.runs[run].length - 1;
         while (low <= high) {
             int middle = (low + high) >>> 1;
-            T thing = all.get(middle);
-            int order = nameOf.apply(thing).compareTo(name);
+            int order = nameOf.apply(all.at(run, middle)).compareTo(name);
             if (order == 0) {
-                return thing;
+                return middle;
             } else if (order < 0) {
                 low = middle + 1;
             } else {
                 high = middle - 1;
             }
         }
-        return null;
+        return -low - 1;
+    }
+
+    /** An unmodifiable list that consists of runs, none of which is empty. */
+    private static final class Runs<T> extends AbstractList<T> implements RandomAccess {
+
+        private final Object[][] runs;
+
+        /** The index of the first object of each run, and then the size. */
+        private final int[] starts;
+
+        Runs(Object[][] runs) {
+            this.runs = runs;
+            this.starts = new int[runs.length + 1];
+            for (int run = 0; run < runs.length; run++) {
+                starts[run + 1] = starts[run] + runs[run].length;
+            }
+        }
+
+        static <T> Runs<T> of(List<T> things) {
+            return things instanceof Runs<T> same ? same : new Runs<T>(new Object[0][]).replace(0, 0, things);
+        }
+
+        /** A copy in which the runs from {@code first} to before {@code end} are replaced by runs of similar length. */
+        Runs<T> replace(int first, int end, List<?> content) {
+            long size = content.size();
+            int count = (content.size() + LONGEST_RUN - 1) / LONGEST_RUN;
+            Object[][] next = Arrays.copyOf(runs, runs.length - (end - first) + count);
+            System.arraycopy(runs, end, next, first + count, runs.length - end);
+            for (int run = 0; run < count; run++) {
+                next[first + run] = content.subList((int) (size * run / count), (int) (size * (run + 1) / count))
+                        .toArray();
+            }
+            return new Runs<>(next);
+        }
+
+        @SuppressWarnings("unchecked") // the runs contain nothing else
+        T at(int run, int place) {
+            return (T) runs[run][place];
+        }
+
+        @Override
+        public T get(int index) {
+            int found = Arrays.binarySearch(starts, Objects.checkIndex(index, size()));
+            int run = found < 0 ? -found - 2 : found;
+            return at(run, index - starts[run]);
+        }
+
+        @Override
+        public int size() {
+            return starts[runs.length];
+        }
+
+        @Override
+        public Cursor<T> iterator() {
+            return new Cursor<>(this);
+        }
+    }
+
+    private static final class Cursor<T> implements Iterator<T> {
+
+        private final Runs<T> list;
+        private int run;
+        private int place;
+
+        Cursor(Runs<T> list) {
+            this.list = list;
+        }
+
+        @Override
+        public boolean hasNext() {
+            return run < list.runs.length;
+        }
+
+        T peek() {
+            return list.at(run, place);
+        }
+
+        @Override
+        public T next() {
+            if (!hasNext()) {
+                throw new NoSuchElementException();
+            }
+            T thing = peek();
+            if (++place == list.runs[run].length) {
+                run++;
+                place = 0;
+            }
+            return thing;
+        }
+
+        /** Moves both cursors to their next run if they are at the start of the same one. */
+        boolean skipShared(Cursor<T> other) {
+            boolean shared = place == 0 && other.place == 0 && list.runs[run] == other.list.runs[other.run];
+            if (shared) {
+                run++;
+                other.run++;
+            }
+            return shared;
+        }
     }
 }

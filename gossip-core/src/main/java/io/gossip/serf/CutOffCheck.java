@@ -3,7 +3,13 @@ package io.gossip.serf;
 import io.gossip.memberlist.MemberlistConfig;
 import io.gossip.runtime.EventLoop;
 import io.gossip.runtime.Outbox;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.NavigableSet;
+import java.util.Set;
+import java.util.TreeSet;
 
 /**
  * Detects when most members fall silent at once, because then it is more likely that this node is cut off. Members that fell silent together
@@ -25,6 +31,11 @@ final class CutOffCheck {
     /** How long live members need to announce themselves. */
     private static final long RETURN_NANOS = 10_000_000_000L;
 
+    private static final Comparator<MemberRow> BY_LAST_ANSWER =
+            (one, other) -> one.answeredAtNanos == other.answeredAtNanos
+                    ? one.name.compareTo(other.name)
+                    : Long.signum(one.answeredAtNanos - other.answeredAtNanos);
+
     private final boolean enabled;
 
     /** The shortest time between a member's last answer and its failure. */
@@ -33,6 +44,19 @@ final class CutOffCheck {
     private final EventLoop loop;
     private final Members members;
     private final Outbox outbox;
+
+    /** Present members that do not answer. */
+    private final Set<MemberRow> silent;
+
+    /** Present members that are not suspected. Those that have not answered recently are removed when they are counted. */
+    private final Set<MemberRow> answering;
+
+    /** Members that have fallen silent and failed, and are no longer suspected. Old failures are removed at the next one. */
+    private final Set<MemberRow> failed;
+
+    /** Members that have failed together and stay suspected, in the order of their last answers. */
+    private final NavigableSet<MemberRow> missed;
+
     private boolean someoneJoined;
 
     /** When most members were last found silent. */
@@ -49,24 +73,31 @@ final class CutOffCheck {
         this.members = members;
         this.outbox = outbox;
         this.joinedAtNanos = loop.nanoTime();
+        this.silent = members.select(
+                row -> members.isPresentOther(row) && row.suspected && !row.refused, new LinkedHashSet<>());
+        this.answering = members.select(row -> mayAnswer(row) && hasAnswered(row), new LinkedHashSet<>());
+        this.failed = members.select(row -> hasFailedSilently(row) && !row.suspected, new LinkedHashSet<>());
+        this.missed = members.select(row -> hasFailedSilently(row) && row.suspected, new TreeSet<>(BY_LAST_ANSWER));
     }
 
     /** Called when a member has failed. */
     void failed() {
+        if (!enabled) {
+            return;
+        }
         long now = loop.nanoTime();
-        List<MemberRow> silent = members.rows().stream()
-                .filter(row -> row.status == MemberStatus.FAILED && !row.refused)
-                .filter(row -> row.suspected
-                        || (now - row.goneAtNanos < TOGETHER_NANOS && row.goneAtNanos - joinedAtNanos >= 0))
-                .toList();
-        long sinceLastAnswer = silent.stream()
-                .mapToLong(row -> now - row.answeredAtNanos)
-                .min()
-                .orElse(0);
-        List<MemberRow> together = silent.stream()
-                .filter(row -> row.suspected || sinceLastAnswer - (now - row.goneAtNanos) >= fastestFailureNanos)
-                .toList();
-        if (enabled && isCutOff(together.size())) {
+        failed.removeIf(row -> now - row.goneAtNanos >= TOGETHER_NANOS || row.goneAtNanos - joinedAtNanos < 0);
+        long sinceLastAnswer = missed.isEmpty() ? Long.MAX_VALUE : now - missed.last().answeredAtNanos;
+        for (MemberRow row : failed) {
+            sinceLastAnswer = Math.min(sinceLastAnswer, now - row.answeredAtNanos);
+        }
+        List<MemberRow> together = new ArrayList<>();
+        for (MemberRow row : failed) {
+            if (sinceLastAnswer - (now - row.goneAtNanos) >= fastestFailureNanos) {
+                together.add(row);
+            }
+        }
+        if (isCutOff(missed.size() + together.size())) {
             someoneJoined = false;
             cutOffAtNanos = now;
             together.forEach(row -> suspect(row, true));
@@ -77,32 +108,46 @@ final class CutOffCheck {
      * Whether most members are silent. Suspected members count before they have failed, and members that have not answered recently do not
      * count at all: a node that is cut off probes slowly, and needs a minute to notice that ten others are silent.
      *
-     * @param failed how many members have failed together
+     * @param together how many members have failed together
      */
-    private boolean isCutOff(long failed) {
-        long now = loop.nanoTime();
-        long silent = failed;
-        long present = 0;
-        for (MemberRow row : members.rows()) {
-            if (members.isPresentOther(row)) {
-                silent += row.suspected && !row.refused ? 1 : 0;
-                present += !row.suspected && now - row.answeredAtNanos < fastestFailureNanos ? 1 : 0;
-            }
-        }
-        return silent > present + 1;
+    private boolean isCutOff(int together) {
+        answering.removeIf(row -> !hasAnswered(row));
+        return together + silent.size() > answering.size() + 1;
+    }
+
+    private static boolean hasFailedSilently(MemberRow row) {
+        return row.status == MemberStatus.FAILED && !row.refused;
+    }
+
+    private boolean mayAnswer(MemberRow row) {
+        return members.isPresentOther(row) && !row.suspected;
+    }
+
+    private boolean hasAnswered(MemberRow row) {
+        return loop.nanoTime() - row.answeredAtNanos < fastestFailureNanos;
     }
 
     /** Called when a member has answered a probe. */
     void answered(String name) {
         MemberRow row = members.get(name);
         if (row != null) {
-            row.answeredAtNanos = loop.nanoTime();
+            answered(row);
+        }
+    }
+
+    private void answered(MemberRow row) {
+        boolean wasMissed = missed.remove(row); // its place changes
+        row.answeredAtNanos = loop.nanoTime();
+        if (wasMissed) {
+            missed.add(row);
+        } else if (mayAnswer(row)) {
+            answering.add(row);
         }
     }
 
     /** Called when a node has joined. */
     void joined(MemberRow row) {
-        row.answeredAtNanos = loop.nanoTime();
+        answered(row);
         if (!members.isSelf(row)) {
             someoneJoined = true;
             joinedAtNanos = loop.nanoTime();
@@ -112,14 +157,11 @@ final class CutOffCheck {
     /** Must be called periodically. Accepts that members have failed if they did not return after the node was connected again. */
     void check() {
         long now = loop.nanoTime();
-        List<MemberRow> missed = members.rows().stream()
-                .filter(row -> row.isGone() && row.suspected)
-                .toList();
         if (isCutOff(missed.size())) {
             cutOffAtNanos = now;
         }
         if ((someoneJoined && now - joinedAtNanos >= RETURN_NANOS) || now - cutOffAtNanos >= RETURN_NANOS) {
-            missed.forEach(row -> suspect(row, false));
+            List.copyOf(missed).forEach(row -> suspect(row, false));
         }
     }
 

@@ -12,6 +12,7 @@ import java.util.Deque;
 import java.util.HashSet;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -50,13 +51,7 @@ final class DirectBroadcasts {
      * @param direct whether the members are few enough, and can send confirmations to this node
      * @param agents the addresses of the members that read no batches
      */
-    record Route(boolean direct, List<Address> agents) {
-
-        /** Whether some members confirm nothing, so that events need gossip. */
-        boolean gossip() {
-            return !direct || !agents.isEmpty();
-        }
-    }
+    record Route(boolean direct, List<Address> agents) {}
 
     private final String selfName;
     private final EventLoop loop;
@@ -73,6 +68,10 @@ final class DirectBroadcasts {
     private final Runnable onRoom;
     private final int overhead;
     private final CatchUp catchUp;
+
+    /** The other members that read no batches. */
+    private final Set<MemberRow> agents;
+
     private final Map<Long, Delivery> inFlight = new LinkedHashMap<>();
     private final Deque<Delivery> recent = new ArrayDeque<>();
     private Set<String> known = Set.of();
@@ -104,6 +103,7 @@ final class DirectBroadcasts {
         this.members = members;
         this.intervalNanos = config.memberlist().gossip().interval().toNanos();
         this.longestLead = (long) config.eventBuffer() * UserEvents.LONGER / 4;
+        this.agents = members.select(row -> members.isPresentOther(row) && !Batch.isReadBy(row), new LinkedHashSet<>());
         this.busy = busy;
         this.onRoom = onRoom;
         this.overhead = Batch.overhead(selfName);
@@ -118,20 +118,19 @@ final class DirectBroadcasts {
 
     /** How events reach the current members. */
     Route route() {
-        List<Address> agents = new ArrayList<>();
-        boolean direct = intervalNanos > 0;
-        int present = 0;
-        for (MemberRow row : members.rows()) {
-            if (members.isSelf(row)) {
-                direct &= !row.secret; // confirmations would go to the node that has the name
-            } else if (!row.isGone()) {
-                present++;
-                if (!Batch.isReadBy(row)) {
-                    agents.add(row.node().address());
-                }
-            }
-        }
-        return new Route(direct && present <= MOST_MEMBERS, agents);
+        return new Route(
+                isDirect(), agents.stream().map(row -> row.node().address()).toList());
+    }
+
+    /** Whether some members confirm nothing, so that events need gossip. */
+    boolean needsGossip() {
+        return !isDirect() || !agents.isEmpty();
+    }
+
+    private boolean isDirect() {
+        MemberRow self = members.get(selfName);
+        boolean secret = self != null && self.secret; // confirmations would go to the node that has the name
+        return intervalNanos > 0 && !secret && members.presentOthers() <= MOST_MEMBERS;
     }
 
     /** Whether an event with this Lamport time can be sent now. */

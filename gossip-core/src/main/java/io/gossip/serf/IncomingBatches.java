@@ -80,7 +80,7 @@ final class IncomingBatches {
     }
 
     private void deliver() {
-        boolean forward = direct.route().gossip();
+        boolean forward = direct.needsGossip();
         while (!waiting.isEmpty()) {
             Waiting first = waiting.values().iterator().next();
             while (!first.events.isEmpty()) {

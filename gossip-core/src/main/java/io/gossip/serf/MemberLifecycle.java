@@ -369,7 +369,7 @@ final class MemberLifecycle implements EventDelegate {
      */
     private void makeRoom() {
         while (members.size() >= maxMembers) {
-            MemberRow longestGone = members.longestGone(loop.nanoTime());
+            MemberRow longestGone = members.longestGone();
             if (longestGone == null) {
                 return;
             }

@@ -7,8 +7,12 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Deque;
+import java.util.Iterator;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
@@ -16,7 +20,8 @@ import org.jspecify.annotations.Nullable;
  * The member table, including members that are gone but not removed yet, and an immutable view of it for all threads.
  *
  * <p>Only used on the event loop, except {@link #view()}. A new view is created only when it is {@linkplain #publish() published}, so a
- * thousand changes in one step of the event loop cause one view.
+ * thousand changes in one step of the event loop cause one view. No change reads the whole table: a view shares the unchanged members with
+ * the previous one, and rules that concern some of the members keep a {@linkplain #select selection}.
  */
 final class Members {
 
@@ -29,16 +34,28 @@ final class Members {
      */
     record View(NamedList<Member> members, Member self, List<Member> history) {}
 
+    private record Selection(Predicate<MemberRow> rule, Set<MemberRow> rows) {}
+
     private static final int MOST_REMEMBERED = 300;
 
     private final String selfName;
     private final TreeMap<String, MemberRow> rows = new TreeMap<>();
     private final Deque<Member> history = new ArrayDeque<>();
-    private boolean changed;
+    private final List<Selection> selections = new ArrayList<>();
+
+    /** The other members that have left or failed, the earliest first. */
+    private final Set<MemberRow> gone = new LinkedHashSet<>();
+
+    /** The names of the rows that were added, changed or removed since the last view. */
+    private final Set<String> unpublished = new LinkedHashSet<>();
+
+    private NamedList<Member> published = new NamedList<>(List.of(), Member::name);
+    private @Nullable List<Member> publishedHistory;
     private volatile @Nullable View view;
 
     Members(String selfName) {
         this.selfName = selfName;
+        select(row -> row.isGone() && !isSelf(row), gone);
     }
 
     /** The name of this node. */
@@ -75,24 +92,45 @@ final class Members {
         return rows.size();
     }
 
+    /**
+     * Keeps a set of the rows that meet a rule. The rule is applied to a row whenever it is added or {@linkplain #changed changed}.
+     *
+     * @param into an empty set; its owner may remove rows that it no longer needs
+     * @return that set
+     */
+    <S extends Set<MemberRow>> S select(Predicate<MemberRow> rule, S into) {
+        rows.values().stream().filter(rule).forEach(into::add);
+        selections.add(new Selection(rule, into));
+        return into;
+    }
+
     void add(MemberRow row) {
         rows.put(row.name, row);
-        changed = true;
+        changed(row);
     }
 
     void remove(MemberRow row) {
         rows.remove(row.name);
-        changed = true;
+        unpublished.add(row.name);
+        selections.forEach(selection -> selection.rows.remove(row));
     }
 
-    /** Must be called after every change of a row that is visible in {@link Member}. */
+    /** Must be called after every change of a row that is visible in {@link Member} or matters to a selection. */
     void changed(MemberRow row) {
         row.changed();
-        changed = true;
+        unpublished.add(row.name);
+        for (Selection selection : selections) {
+            if (selection.rule.test(row)) {
+                selection.rows.add(row);
+            } else {
+                selection.rows.remove(row);
+            }
+        }
     }
 
     /** Adds the current state of a member to the history. */
     void remember(MemberRow row) {
+        publishedHistory = null;
         history.addFirst(row.snapshot());
         if (history.size() > MOST_REMEMBERED) {
             history.removeLast();
@@ -104,14 +142,14 @@ final class Members {
         return Collections.unmodifiableCollection(history);
     }
 
+    /** How many other members have neither left nor failed. */
+    int presentOthers() {
+        return rows.size() - gone.size() - (rows.containsKey(selfName) ? 1 : 0);
+    }
+
     /** Whether any other member is present. */
     boolean othersPresent() {
-        for (MemberRow row : rows.values()) {
-            if (isPresentOther(row)) {
-                return true;
-            }
-        }
-        return false;
+        return presentOthers() > 0;
     }
 
     /** Chooses members at random that can forward messages to another one, at most so many. */
@@ -129,30 +167,25 @@ final class Members {
 
     /** The member that has been gone longest, or null if there is none. Never this node. */
     @Nullable
-    MemberRow longestGone(long nowNanos) {
-        MemberRow longest = null;
-        for (MemberRow row : rows.values()) {
-            if (row.isGone()
-                    && !isSelf(row)
-                    && (longest == null || nowNanos - row.goneAtNanos > nowNanos - longest.goneAtNanos)) {
-                longest = row;
-            }
-        }
-        return longest;
+    MemberRow longestGone() {
+        return gone.isEmpty() ? null : gone.iterator().next();
     }
 
     /** Makes the current state visible to all threads. Returns whether it has changed. */
     boolean publish() {
         MemberRow self = rows.get(selfName);
-        if (!changed || self == null) {
+        if (unpublished.isEmpty() || self == null) {
             return false;
         }
-        changed = false;
-        List<Member> all = new ArrayList<>(rows.size());
-        for (MemberRow row : rows.values()) {
-            all.add(row.snapshot());
+        for (Iterator<String> names = unpublished.iterator(); names.hasNext(); names.remove()) {
+            String name = names.next();
+            MemberRow row = rows.get(name);
+            published = row == null ? published.without(name) : published.with(row.snapshot());
         }
-        view = new View(new NamedList<>(all, Member::name), self.snapshot(), List.copyOf(history));
+        if (publishedHistory == null) {
+            publishedHistory = List.copyOf(history);
+        }
+        view = new View(published, self.snapshot(), publishedHistory);
         return true;
     }
 

@@ -110,7 +110,7 @@ final class OutgoingEvents {
         }
         DirectBroadcasts.Route route = direct.route();
         boolean directly = route.direct();
-        boolean byGossip = route.gossip();
+        boolean byGossip = direct.needsGossip();
         while (!waiting.isEmpty() && !pausing) {
             if (busy.getAsBoolean()) {
                 pausing = true;

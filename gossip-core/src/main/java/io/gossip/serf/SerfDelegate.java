@@ -110,7 +110,7 @@ final class SerfDelegate implements NodeDelegate {
             passOn(Broadcasts.Kind.INTENT, payload, lifecycle.leaveIntent(intent));
         } else if (message instanceof UserEventMessage event) {
             // Without gossip, the event was relayed, and its author sends it until it is confirmed.
-            if (!direct.isBusy() || direct.route().gossip()) {
+            if (!direct.isBusy() || direct.needsGossip()) {
                 passOn(Broadcasts.Kind.EVENT, payload, userEvents.receive(event));
             }
         } else if (message instanceof QueryMessage query) {

@@ -1,18 +1,23 @@
 package io.gossip.serf;
 
-import java.util.HashSet;
+import io.gossip.runtime.NamedList;
+import java.util.ArrayDeque;
 import java.util.List;
-import java.util.Set;
+import java.util.Queue;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** Tells one listener when members become suspected, and when a suspicion ends. Runs each time the member list has changed. */
 final class Suspicions implements Runnable {
 
     private final Supplier<List<Member>> members;
     private final Consumer<Member> listener;
-    private final Set<String> suspected = new HashSet<>();
+
+    /** If the listener throws an exception, it gets the rest at the next change. */
+    private final Queue<Member> untold = new ArrayDeque<>();
+
+    private List<Member> known = List.of();
 
     Suspicions(Supplier<List<Member>> members, Consumer<Member> listener) {
         this.members = members;
@@ -22,14 +27,21 @@ final class Suspicions implements Runnable {
     /** Called by the dispatcher, never concurrently. */
     @Override
     public void run() {
-        List<Member> now = members.get();
-        suspected.retainAll(now.stream().map(Member::name).collect(Collectors.toSet()));
-        for (Member member : now) {
-            boolean changed = member.suspected() ? suspected.add(member.name()) : suspected.remove(member.name());
-            boolean gone = member.status() == MemberStatus.LEFT || member.status() == MemberStatus.FAILED;
-            if (changed && (member.suspected() || !gone)) {
-                listener.accept(member);
-            }
+        List<Member> before = known;
+        known = members.get();
+        NamedList.<Member>changes(before, known, Member::name, this::changed);
+        for (Member member = untold.poll(); member != null; member = untold.poll()) {
+            listener.accept(member);
+        }
+    }
+
+    private void changed(@Nullable Member before, @Nullable Member member) {
+        if (member == null || member.suspected() == (before != null && before.suspected())) {
+            return;
+        }
+        boolean gone = member.status() == MemberStatus.LEFT || member.status() == MemberStatus.FAILED;
+        if (member.suspected() || !gone) {
+            untold.add(member);
         }
     }
 }

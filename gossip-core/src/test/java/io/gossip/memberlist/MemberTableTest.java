@@ -48,6 +48,17 @@ class MemberTableTest {
     }
 
     @Test
+    void findsTheMemberThatIsLeftAtASharedAddress() {
+        MemberEntry old = add("b", NodeState.ALIVE);
+        assertThat(table.memberAt(old.address.socketAddress())).isSameAs(old);
+        MemberEntry successor = add("c", NodeState.ALIVE);
+        table.changeAddress(successor, old.address);
+        assertThat(table.memberAt(old.address.socketAddress())).isSameAs(successor);
+        table.changeState(successor, NodeState.LEFT, START);
+        assertThat(table.memberAt(old.address.socketAddress())).isSameAs(old);
+    }
+
+    @Test
     void countsNodesByState() {
         add("a", NodeState.ALIVE);
         add("b", NodeState.ALIVE);

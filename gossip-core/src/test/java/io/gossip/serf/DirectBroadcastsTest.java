@@ -314,11 +314,11 @@ class DirectBroadcastsTest {
                 new SplittableRandom(1),
                 () -> false,
                 () -> {});
-        assertThat(direct.route().gossip()).isFalse();
+        assertThat(direct.needsGossip()).isFalse();
         rig.join("go"); // announces Go's versions
-        assertThat(direct.route().gossip()).isTrue();
+        assertThat(direct.needsGossip()).isTrue();
         rig.gone("go");
-        assertThat(direct.route().gossip()).isFalse();
+        assertThat(direct.needsGossip()).isFalse();
     }
 
     private void start(int size) {
