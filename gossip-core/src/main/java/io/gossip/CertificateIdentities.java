@@ -13,6 +13,7 @@ import io.gossip.serf.Tags;
 import io.gossip.wire.Bytes;
 import io.gossip.wire.Message.Alive;
 import io.gossip.wire.Versions;
+import java.io.ByteArrayInputStream;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
@@ -20,6 +21,7 @@ import java.security.KeyStore;
 import java.security.MessageDigest;
 import java.security.PrivateKey;
 import java.security.Signature;
+import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.util.Arrays;
@@ -199,6 +201,16 @@ final class CertificateIdentities implements Identities, ChainedProofs {
     @Override
     public void roomForSignature(int bytes) {
         roomForSignature = bytes;
+    }
+
+    @Override
+    public Set<String> namesIn(byte[] chain) {
+        try {
+            return CertifiedKey.names((X509Certificate)
+                    CertificateFactory.getInstance("X.509").generateCertificate(new ByteArrayInputStream(chain)));
+        } catch (GeneralSecurityException e) {
+            return Set.of();
+        }
     }
 
     @Override

@@ -88,7 +88,7 @@ final class FirstJoin {
     private boolean hasEnded(Serf serf, Duration limit) {
         // The names of the seeds are resolved first, which may take as long as the exchange.
         Duration longest = config.streams().timeout().multipliedBy(2).plus(USUAL);
-        return !isAlone(serf)
+        return (!isAlone(serf) && !serf.attachments().current().awaited())
                 || serf.state() != SerfState.ALIVE
                 || (silence != null && !remembersMembers)
                 || hasPassed(limit)

@@ -67,7 +67,7 @@ public final class GossipNode implements AutoCloseable {
         this.options = options;
         this.memberLog = memberLog;
         this.serf = serf;
-        this.catalog = new ServiceCatalog(serf::members);
+        this.catalog = new ServiceCatalog(serf);
         this.keys = surroundings.keys();
         this.surroundings = surroundings;
         this.firstJoin = firstJoin;

@@ -1,14 +1,9 @@
 package io.gossip.discovery;
 
+import io.gossip.runtime.NamedList;
 import io.gossip.serf.Member;
 import io.gossip.serf.MemberStatus;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.NavigableMap;
-import java.util.Set;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -22,54 +17,27 @@ import org.jspecify.annotations.Nullable;
 public final class Catalog {
 
     /** A catalog without services. */
-    public static final Catalog EMPTY = new Catalog(new TreeMap<>());
+    public static final Catalog EMPTY = new Catalog(new NamedList<>(List.of(), Service::name), List.of());
 
-    private final Map<String, List<ServiceInstance>> instances;
+    private final NamedList<Service> all;
     private final List<String> services;
 
-    /** Ids of the suspected instances. Instances are compared without this state, catalogs with it. */
-    private final Set<String> suspected;
-
-    private Catalog(SortedMap<String, List<ServiceInstance>> instances) {
-        this.instances = Map.copyOf(instances);
-        this.services = List.copyOf(instances.keySet());
-        this.suspected = instances.values().stream()
-                .flatMap(List::stream)
-                .filter(ServiceInstance::suspected)
-                .map(ServiceInstance::instanceId)
-                .collect(Collectors.toSet());
+    /** @param services the names of those services that have instances */
+    Catalog(NamedList<Service> all, List<String> services) {
+        this.all = all;
+        this.services = services;
     }
 
     /**
-     * The services of the given members.
+     * The services in the tags of the given members.
      *
      * @param members members in any status
      * @return the catalog; the instances of a service are in the order of the members
      */
     public static Catalog of(List<Member> members) {
-        NavigableMap<String, List<ServiceInstance>> found = new TreeMap<>();
-        Map<String, List<ServiceInstance>> lost = new TreeMap<>();
-        for (Member member : members) {
-            boolean alive = member.status() == MemberStatus.ALIVE;
-            if (alive || (member.status() == MemberStatus.FAILED && member.suspected())) {
-                for (ServiceInstance instance : ServiceTags.fromMember(member)) {
-                    (alive ? found : lost)
-                            .computeIfAbsent(instance.service(), name -> new ArrayList<>())
-                            .add(instance);
-                }
-            }
-        }
-        lost.forEach((service, instances) -> {
-            List<ServiceInstance> present = found.computeIfAbsent(service, name -> new ArrayList<>());
-            if (present.stream().allMatch(ServiceInstance::suspected)) {
-                present.addAll(instances);
-            }
-        });
-        if (found.isEmpty()) {
-            return EMPTY;
-        }
-        found.replaceAll((service, list) -> List.copyOf(list));
-        return new Catalog(found);
+        CatalogUpdate update = new CatalogUpdate(EMPTY.all, EMPTY);
+        members.forEach(member -> update.replace(member.name(), List.of(), Offer.of(member, null, null)));
+        return update.apply().catalog();
     }
 
     /**
@@ -79,7 +47,8 @@ public final class Catalog {
      * @return unmodifiable, empty if no member offers it
      */
     public List<ServiceInstance> instances(String service) {
-        return instances.getOrDefault(service, List.of());
+        Service found = all.find(service);
+        return found == null ? List.of() : found.instances();
     }
 
     /**
@@ -93,12 +62,15 @@ public final class Catalog {
 
     @Override
     public boolean equals(@Nullable Object other) {
-        return other instanceof Catalog that && instances.equals(that.instances) && suspected.equals(that.suspected);
+        return this == other
+                || (other instanceof Catalog that
+                        && services.equals(that.services)
+                        && services.stream().allMatch(name -> Service.areSame(instances(name), that.instances(name))));
     }
 
     @Override
     public int hashCode() {
-        return instances.hashCode();
+        return services.stream().map(this::instances).toList().hashCode();
     }
 
     /** The services' names and their number of instances. */

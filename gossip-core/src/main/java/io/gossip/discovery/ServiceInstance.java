@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param port 1 to 65535
  * @param secure whether it uses TLS
  * @param metadata all tags of the service that have no predefined meaning; unmodifiable, sorted by key
- * @param member name of the member that offers it
+ * @param member name of the member that offers it; empty for a process that is not a member, but has registered with an agent
  * @param suspected whether callers should prefer other instances; see {@link io.gossip.serf.Member#suspected}
  */
 public record ServiceInstance(
@@ -75,7 +75,8 @@ public record ServiceInstance(
 
     @Override
     public boolean equals(@Nullable Object other) {
-        return other instanceof ServiceInstance that && identity().equals(that.identity());
+        return this == other
+                || (other instanceof ServiceInstance that && identity().equals(that.identity()));
     }
 
     @Override

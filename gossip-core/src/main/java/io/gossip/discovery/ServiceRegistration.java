@@ -1,5 +1,6 @@
 package io.gossip.discovery;
 
+import io.gossip.discovery.internal.ServiceHost;
 import io.gossip.runtime.ConfigurationException;
 import io.gossip.runtime.Settings;
 import io.gossip.wire.Address;

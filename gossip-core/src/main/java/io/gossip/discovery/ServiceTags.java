@@ -1,8 +1,10 @@
 package io.gossip.discovery;
 
+import io.gossip.discovery.internal.ServiceHost;
 import io.gossip.runtime.ConfigurationException;
 import io.gossip.runtime.Printable;
 import io.gossip.serf.Member;
+import io.gossip.serf.internal.Attachment.Kind;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -66,6 +68,7 @@ public final class ServiceTags {
     private static final String SERVICE_WITH_SUFFIX = SERVICE + ".";
     private static final String NO_SUFFIX = "";
     private static final Set<String> STRUCTURAL = Set.of(SERVICE, PORT, HOST, SECURE, ID);
+    private static final Set<String> FINGERPRINTS = Set.of(Kind.METADATA.tag(), Kind.INSTANCES.tag());
 
     private ServiceTags() {}
 
@@ -109,18 +112,28 @@ public final class ServiceTags {
 
     /**
      * The services in a member's tags, whatever its status. Services with a missing or invalid port, or with a host that is neither a host
-     * name nor an IP address, are skipped.
+     * name nor an IP address, are skipped. Metadata that has no room in the tags is missing; {@link ServiceCatalog#instancesOf} has it.
      *
      * @param member the member
      * @return unmodifiable; the service without suffix first, then the others in the order of their suffixes
      */
     public static List<ServiceInstance> fromMember(Member member) {
-        Map<String, String> tags = member.tags();
+        return read(member, member.tags(), Map.of());
+    }
+
+    /**
+     * The services in tags that a member has announced.
+     *
+     * @param attached further metadata, named like tags. It cannot add or change a service, because only tags are checked against certificates
+     */
+    static List<ServiceInstance> read(Member member, Map<String, String> tags, Map<String, String> attached) {
         List<String> suffixes = suffixesIn(tags);
         if (suffixes.isEmpty()) {
             return List.of();
         }
-        Map<String, Map<String, String>> metadata = metadataBySuffix(tags, suffixes);
+        Map<String, Map<String, String>> metadata = new HashMap<>();
+        sortBySuffix(tags, suffixes, metadata);
+        sortBySuffix(attached, suffixes, metadata);
         List<ServiceInstance> instances = new ArrayList<>(suffixes.size());
         for (String suffix : suffixes) {
             String service = tags.getOrDefault(tag(SERVICE, suffix), "");
@@ -174,16 +187,15 @@ public final class ServiceTags {
         return suffixes;
     }
 
-    private static Map<String, Map<String, String>> metadataBySuffix(Map<String, String> tags, List<String> suffixes) {
-        Map<String, Map<String, String>> metadata = new HashMap<>();
+    private static void sortBySuffix(
+            Map<String, String> tags, List<String> suffixes, Map<String, Map<String, String>> metadata) {
         tags.forEach((key, value) -> {
             String suffix = suffixOf(key, suffixes);
             String name = suffix.isEmpty() ? key : key.substring(0, key.length() - suffix.length() - 1);
-            if (!STRUCTURAL.contains(name)) {
+            if (!STRUCTURAL.contains(name) && !FINGERPRINTS.contains(key)) {
                 metadata.computeIfAbsent(suffix, owner -> new HashMap<>()).put(name, value);
             }
         });
-        return metadata;
     }
 
     /** The service a tag belongs to: the longest suffix the tag ends with, or {@link #NO_SUFFIX}. */

@@ -1,5 +1,7 @@
 package io.gossip.internal;
 
+import java.util.Set;
+
 /**
  * Identities whose proofs are a chain of certificates and a signature, so that a node may send a fingerprint in place of
  * the chain (protocol reference, section 12.6). The proofs of other identities travel as they are.
@@ -29,4 +31,14 @@ public interface ChainedProofs {
      * @param bytes the limit for the key of a renewed certificate
      */
     void roomForSignature(int bytes);
+
+    /**
+     * The names that a chain covers. Does not check whether it is valid.
+     *
+     * @param chain certificates in DER, the author's first
+     * @return in lower case; none if the chain cannot be read
+     */
+    default Set<String> namesIn(byte[] chain) {
+        return Set.of();
+    }
 }

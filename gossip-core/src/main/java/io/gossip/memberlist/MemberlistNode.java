@@ -3,6 +3,7 @@ package io.gossip.memberlist;
 import static io.gossip.runtime.Settings.FOREVER;
 
 import io.gossip.internal.ProcessWatch;
+import io.gossip.memberlist.internal.Pages;
 import io.gossip.runtime.ConfigurationException;
 import io.gossip.runtime.EventLoop;
 import io.gossip.runtime.Outbox;
@@ -404,6 +405,25 @@ public final class MemberlistNode {
     public ProcessWatch watchProcesses() {
         parts.membership.offerHeldStreams();
         return parts.watches;
+    }
+
+    /**
+     * Exchanges content that is too large for the meta. Not for applications: it may change in any release.
+     *
+     * @return the same object each time
+     */
+    public Pages pages() {
+        return parts.pages;
+    }
+
+    /**
+     * The names in a member's certificate. Not for applications: it may change in any release.
+     *
+     * @param member the member's name
+     * @return in lower case; null if this node does not verify names
+     */
+    public @Nullable Set<String> certifiedNames(String member) {
+        return parts.proofs.certifiedNames(member);
     }
 
     /**

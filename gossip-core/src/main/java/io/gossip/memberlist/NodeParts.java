@@ -26,6 +26,8 @@ final class NodeParts implements Transport.Handler {
     final MemberlistMetrics metrics;
     final Application application;
     final OwnMeta ownMeta;
+    final Proofs proofs;
+    final PageExchange pages;
     final MemberTable table;
     final LocalHealth health;
     final List<BroadcastQueue> queues = new ArrayList<>();
@@ -84,7 +86,8 @@ final class NodeParts implements Transport.Handler {
         boolean certified = transport.hasCertificate();
         Plausibility plausibility = new Plausibility(config.admission(), table, badInput);
         Chains chains = new Chains(config, loop, table, this::streamClient);
-        Proofs proofs =
+        this.pages = chains.pages;
+        this.proofs =
                 new Proofs(config, environment.identities(), codec, table, chains, sender, plausibility, warnings);
         this.ownMeta = new OwnMeta(config, address, application, sender, proofs);
         this.pendingAcks = new PendingAcks(environment.nonces());

@@ -1,9 +1,8 @@
 package io.gossip.memberlist;
 
+import io.gossip.memberlist.internal.Pages;
 import io.gossip.wire.Bytes;
 import java.nio.ByteBuffer;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  */
 record Proof(Bytes fingerprint, Bytes chain, Bytes signature) {
 
-    static final int FINGERPRINT_BYTES = 16;
+    static final int FINGERPRINT_BYTES = Pages.FINGERPRINT_BYTES;
 
     /** As the first byte of a length, it would exceed every proof. */
     private static final byte SHORT_FORM = (byte) 0xFF;
@@ -46,13 +45,7 @@ record Proof(Bytes fingerprint, Bytes chain, Bytes signature) {
     }
 
     static Bytes fingerprintOf(Bytes chain) {
-        try {
-            MessageDigest digest = MessageDigest.getInstance("SHA-256");
-            digest.update(chain.asBuffer());
-            return Bytes.of(ByteBuffer.wrap(digest.digest(), 0, FINGERPRINT_BYTES));
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java platform has SHA-256", e);
-        }
+        return Pages.fingerprintOf(chain);
     }
 
     /** The fingerprint and the signature. */

@@ -15,6 +15,7 @@ import io.gossip.wire.WireOutput;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -76,7 +77,7 @@ final class Proofs {
     /** An application's own codec may be older than these fields. */
     private static boolean carriesChains(MessageCodec codec) {
         Bytes some = Bytes.of(new byte[Proof.FINGERPRINT_BYTES]);
-        PushPull sent = Chains.message(some, some);
+        PushPull sent = Downloads.message(some, some);
         WireOutput out = new WireOutput(0);
         codec.encodeStream(sent, out);
         try {
@@ -225,7 +226,20 @@ final class Proofs {
         return own == null ? Bytes.EMPTY : chains.list(own.fingerprint());
     }
 
-    /** The answer to a request for chains. */
+    /** See {@link MemberlistNode#certifiedNames}. */
+    @Nullable
+    Set<String> certifiedNames(String member) {
+        if (!areRequired()) {
+            return null;
+        }
+        MemberEntry entry = table.get(member);
+        Proof proof = entry == null ? null : read(entry.proof);
+        return chained == null || proof == null
+                ? Set.of()
+                : chained.namesIn(chainOf(proof).toArray());
+    }
+
+    /** The answer to a request for chains or pages. */
     PushPull answer(PushPull request) {
         return chains.answer(request);
     }

@@ -7,12 +7,16 @@ import io.gossip.memberlist.JoinResult;
 import io.gossip.memberlist.MemberlistMetrics;
 import io.gossip.memberlist.MemberlistNode;
 import io.gossip.memberlist.Warning;
+import io.gossip.memberlist.internal.Pages;
 import io.gossip.runtime.Dispatcher;
 import io.gossip.runtime.EventLoop;
 import io.gossip.runtime.Inbox;
 import io.gossip.runtime.Outbox;
 import io.gossip.runtime.Promises;
 import io.gossip.runtime.Subscription;
+import io.gossip.serf.internal.Attachment;
+import io.gossip.serf.internal.Attachment.Kind;
+import io.gossip.serf.internal.Attachments;
 import io.gossip.wire.Bytes;
 import java.time.Duration;
 import java.util.EnumSet;
@@ -52,6 +56,7 @@ public final class Serf implements AutoCloseable {
         private final Subscriptions.Run listeners;
         private final SerfNode node;
         private final ProcessWatch watch;
+        private final AttachmentTracker tracker;
         private final Inbox inbox;
         private final EventLoop loop;
         private boolean announced;
@@ -60,7 +65,7 @@ public final class Serf implements AutoCloseable {
         private Map<String, String> tags;
 
         /** Must be called on the event loop. */
-        Engine(SerfConfig config, Environment environment, MemberlistMetrics metrics) {
+        Engine(SerfConfig config, Environment environment, MemberlistMetrics metrics, Map<Kind, Attachment> attached) {
             this.config = config;
             this.loop = environment.loop();
             this.tags = config.tags();
@@ -70,7 +75,14 @@ public final class Serf implements AutoCloseable {
             this.node = new SerfNode(
                     config, environment, MemberlistNode.NOBODY, metrics, members, outbox, listeners, this::ask);
             this.watch = node.memberlist().watchProcesses();
-            this.inbox = new Inbox(environment.loop(), outbox, node::shutdown);
+            Pages pages = node.memberlist().pages();
+            this.tracker =
+                    new AttachmentTracker(loop, pages, node.memberlist()::certifiedNames, outbox::changed, attached);
+            pages.serve(tracker);
+            this.inbox = new Inbox(environment.loop(), outbox, done -> {
+                tracker.stop();
+                node.shutdown(done);
+            });
         }
 
         void start() {
@@ -84,6 +96,10 @@ public final class Serf implements AutoCloseable {
             if (changed) {
                 node.published();
             }
+            if (changed || announced) {
+                changed |=
+                        tracker.follow(members.view().members(), members.view().self());
+            }
             if (changed && !announced) {
                 announced = true;
                 engine = this;
@@ -94,6 +110,13 @@ public final class Serf implements AutoCloseable {
         private void replaceTags(Map<String, String> next, Promises.Promise<Void> promise) {
             node.setTags(Tags.encode(next), () -> promise.complete(null));
             tags = next;
+        }
+
+        private void changeTags(Map<String, String> changed, Set<String> removed, Promises.Promise<Void> promise) {
+            Map<String, String> next = new HashMap<>(tags);
+            next.keySet().removeAll(removed);
+            next.putAll(changed);
+            replaceTags(next, promise);
         }
 
         private void ask(QueryMessage query) {
@@ -120,7 +143,9 @@ public final class Serf implements AutoCloseable {
 
         @Override
         public void keep(String member) {
-            engine.watch.keep(member);
+            if (!member.isEmpty()) { // an instance that is not a member
+                engine.watch.keep(member);
+            }
         }
 
         @Override
@@ -139,6 +164,27 @@ public final class Serf implements AutoCloseable {
         }
     }
 
+    /** Follows the node from one run to the next. */
+    private final class CurrentAttachments implements Attachments<Member> {
+
+        @Override
+        public Snapshot<Member> current() {
+            return engine.tracker.snapshot();
+        }
+
+        @Override
+        public CompletableFuture<Void> changeTags(
+                Map<String, String> changed, Set<String> removed, Attachment attachment) {
+            Map<String, String> newValues = Map.copyOf(changed);
+            Set<String> gone = Set.copyOf(removed);
+            return submit((engine, promise) -> {
+                engine.changeTags(newValues, gone, promise);
+                engine.tracker.provide(engine.members.selfName(), attachment);
+            });
+        }
+    }
+
+    private final Attachments<Member> attachments = new CurrentAttachments();
     private final ProcessWatch processWatch = new CurrentWatch();
     private final Subscriptions subscriptions;
     private final CopyOnWriteArrayList<Function<Query, BiConsumer<@Nullable QueryResult, @Nullable Throwable>>>
@@ -153,7 +199,7 @@ public final class Serf implements AutoCloseable {
             MemberlistMetrics metrics,
             List<Consumer<? super SerfEvent>> listeners) {
         this.subscriptions = new Subscriptions(listeners);
-        this.engine = new Engine(config, environment, metrics);
+        this.engine = new Engine(config, environment, metrics, Map.of());
     }
 
     /**
@@ -195,7 +241,7 @@ public final class Serf implements AutoCloseable {
         String name = config.memberlist().name();
         return environment
                 .start(
-                        () -> new Engine(settings, environment, metrics),
+                        () -> new Engine(settings, environment, metrics, engine.tracker.own()),
                         next -> {
                             before.stream()
                                     .filter(member -> !member.name().equals(name))
@@ -213,7 +259,7 @@ public final class Serf implements AutoCloseable {
      * @return its current state
      */
     public Member self() {
-        return engine.members.view().self();
+        return engine.tracker.snapshot().self();
     }
 
     /**
@@ -222,7 +268,7 @@ public final class Serf implements AutoCloseable {
      * @return unmodifiable, sorted by name; the same list object until something changes
      */
     public List<Member> members() {
-        return engine.members.view().members().all();
+        return engine.tracker.snapshot().members().all();
     }
 
     /**
@@ -242,7 +288,7 @@ public final class Serf implements AutoCloseable {
      * @return the member, if this node knows it
      */
     public Optional<Member> member(String name) {
-        return Optional.ofNullable(engine.members.view().members().find(name));
+        return Optional.ofNullable(engine.tracker.snapshot().members().find(name));
     }
 
     /**
@@ -647,12 +693,16 @@ public final class Serf implements AutoCloseable {
     public CompletableFuture<Void> changeTags(Map<String, String> changed, Set<String> removed) {
         Map<String, String> newValues = Map.copyOf(changed);
         Set<String> gone = Set.copyOf(removed);
-        return submit((engine, promise) -> {
-            Map<String, String> next = new HashMap<>(engine.tags);
-            next.keySet().removeAll(gone);
-            next.putAll(newValues);
-            engine.replaceTags(next, promise);
-        });
+        return submit((engine, promise) -> engine.changeTags(newValues, gone, promise));
+    }
+
+    /**
+     * What members announce beyond their tags. Not for applications: it may change in any release.
+     *
+     * @return the same object each time, also after a {@link #restart}
+     */
+    public Attachments<Member> attachments() {
+        return attachments;
     }
 
     /**

@@ -58,14 +58,14 @@ class ChainsTest {
         }
         rig.time.advance(Duration.ofSeconds(5));
         assertThat(silent.requests)
-                .hasSize(Chains.MAX_REQUESTS)
+                .hasSize(Downloads.MAX_REQUESTS)
                 .allMatch(request -> ((PushPull) request).wanted().length() <= PushPull.MAX_WANTED_BYTES);
     }
 
     @Test
     void anotherChainThanTheWantedOneDoesNotEndTheSearch() {
-        rig.peer("b").answersStreams(request -> Chains.message(Bytes.EMPTY, list(chain(1, 400, 400))));
-        rig.peer("c").answersStreams(request -> Chains.message(Bytes.EMPTY, list(identities.chain)));
+        rig.peer("b").answersStreams(request -> Downloads.message(Bytes.EMPTY, list(chain(1, 400, 400))));
+        rig.peer("c").answersStreams(request -> Downloads.message(Bytes.EMPTY, list(identities.chain)));
         Bytes fingerprint = Proof.fingerprintOf(identities.chain);
         List<Bytes> found = new ArrayList<>();
         chains.want(fingerprint, List.of(addressOf("b"), addressOf("c")));
@@ -85,7 +85,7 @@ class ChainsTest {
             proofs.keepGenuine(List.of(message), results::add);
         }
         assertThat(results).hasSize(5);
-        rig.time.advance(Chains.PATIENCE);
+        rig.time.advance(Downloads.PATIENCE);
         assertThat(results).hasSize(Proofs.MAX_WAITING + 5).allMatch(List::isEmpty);
         assertThat(rig.metrics.rejected).hasSize(Proofs.MAX_WAITING + 5);
     }
@@ -93,7 +93,7 @@ class ChainsTest {
     @Test
     void onlyALimitedNumberOfChainsIsSearchedFor() {
         List<Bytes> ended = new ArrayList<>();
-        for (int i = 0; i <= Chains.MAX_MISSING; i++) {
+        for (int i = 0; i <= Downloads.MAX_MISSING; i++) {
             Bytes fingerprint = Proof.fingerprintOf(chain(i, 40));
             chains.want(fingerprint, List.of());
             chains.await(fingerprint, ended::add);
@@ -109,8 +109,8 @@ class ChainsTest {
                 .isEmpty();
         assertThat(chains.received(list(chain(1, 40), chain(2, 40)), 1)).hasSize(1);
         for (PushPull tooLong : List.of(
-                Chains.message(Bytes.of(new byte[PushPull.MAX_WANTED_BYTES + 1]), Bytes.EMPTY),
-                Chains.message(Bytes.EMPTY, Bytes.of(new byte[PushPull.MAX_CHAINS_BYTES + 1])))) {
+                Downloads.message(Bytes.of(new byte[PushPull.MAX_WANTED_BYTES + 1]), Bytes.EMPTY),
+                Downloads.message(Bytes.EMPTY, Bytes.of(new byte[PushPull.MAX_CHAINS_BYTES + 1])))) {
             WireOutput out = new WireOutput(0);
             rig.codec.encodeStream(tooLong, out);
             assertThatThrownBy(() -> rig.codec.newStreamDecoder().decode(out.view()))
@@ -164,8 +164,8 @@ class ChainsTest {
                 ByteBuffer bytes = mutated(out.toBytes(), random).asBuffer();
                 if (rig.codec.newStreamDecoder().decode(bytes) instanceof PushPull theirs) {
                     proofs.heard(theirs, null);
-                    chains.received(proofs.answer(theirs).chains(), Chains.MAX_PER_REQUEST);
-                    chains.received(theirs.chains(), Chains.MAX_PER_REQUEST);
+                    chains.received(proofs.answer(theirs).chains(), Downloads.MAX_PER_REQUEST);
+                    chains.received(theirs.chains(), Downloads.MAX_PER_REQUEST);
                     understood++;
                 }
             } catch (WireException e) {

@@ -2,8 +2,8 @@ package io.gossip.spring.boot.actuate;
 
 import io.gossip.coordinate.Coordinate;
 import io.gossip.discovery.MemberLog;
+import io.gossip.discovery.ServiceCatalog;
 import io.gossip.discovery.ServiceInstance;
-import io.gossip.discovery.ServiceTags;
 import io.gossip.keyring.KeyText;
 import io.gossip.keyring.LocalKeys;
 import io.gossip.memberlist.Warning;
@@ -26,6 +26,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.actuate.endpoint.Access;
 import org.springframework.boot.actuate.endpoint.OperationResponseBody;
@@ -66,7 +67,7 @@ public final class GossipEndpoint {
         return new ClusterDescriptor(
                 describeSelf(),
                 serf.members().stream().map(this::describe).toList(),
-                services(serf.members()),
+                services(serf.members(), new ServiceCatalog(serf)::instancesOf),
                 serf.history().stream()
                         .map(member ->
                                 new ChangeDescriptor(member.cause().since(), member.name(), MemberLog.describe(member)))
@@ -122,11 +123,12 @@ public final class GossipEndpoint {
     }
 
     /** Also instances of members that are leaving or have failed, which {@code DiscoveryClient} does not list. */
-    static Map<String, List<InstanceDescriptor>> services(List<Member> members) {
+    static Map<String, List<InstanceDescriptor>> services(
+            List<Member> members, Function<Member, List<ServiceInstance>> instancesOf) {
         Map<String, List<InstanceDescriptor>> services = new TreeMap<>();
         for (Member member : members) {
             if (member.status() != MemberStatus.LEFT) {
-                for (ServiceInstance instance : ServiceTags.fromMember(member)) {
+                for (ServiceInstance instance : instancesOf.apply(member)) {
                     services.computeIfAbsent(instance.service(), first -> new ArrayList<>())
                             .add(describe(instance, member));
                 }

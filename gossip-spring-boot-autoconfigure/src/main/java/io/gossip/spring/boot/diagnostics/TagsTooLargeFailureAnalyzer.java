@@ -21,10 +21,9 @@ final class TagsTooLargeFailureAnalyzer extends AbstractFailureAnalyzer<TagsTooL
                 "The tags of the gossip node take %d bytes, but the limit is %d.%s"
                         .formatted(cause.size(), cause.limit(), known == null ? "" : list(known.tags())),
                 """
-                Remove at least %d bytes, starting with the longest tags. They come from 'gossip.tags', \
-                'gossip.registration.metadata', 'gossip.registration.service-name' and 'gossip.zone'. \
-                Use tags only for what callers need to choose an instance. \
-                Callers can request the rest from the instance.""".formatted(cause.size() - cause.limit()),
+                Remove at least %d bytes, starting with the longest tags. They come from 'gossip.tags', 'gossip.zone' \
+                and the name, host and id of each service. \
+                Move what callers do not need for routing to 'gossip.registration.metadata', which has room for 16 KB.""".formatted(cause.size() - cause.limit()),
                 cause);
     }
 

@@ -2,6 +2,7 @@ package io.gossip.spring.boot.discovery;
 
 import io.gossip.discovery.Catalog;
 import io.gossip.discovery.ServiceCatalog;
+import io.gossip.discovery.ServiceInstance;
 import io.gossip.runtime.DaemonThreadFactory;
 import io.gossip.runtime.Subscription;
 import io.gossip.runtime.UserCode;
@@ -119,24 +120,29 @@ final class CatalogHeartbeat implements SmartLifecycle, DisposableBean {
         return !one.equals(other)
                 && one.services().equals(other.services())
                 && one.services().stream()
-                        .allMatch(service -> withoutReports(one, service).equals(withoutReports(other, service)));
+                        .allMatch(service -> areEqualWithoutReports(one.instances(service), other.instances(service)));
     }
 
-    private static List<?> withoutReports(Catalog catalog, String service) {
-        return catalog.instances(service).stream()
-                .map(instance -> {
-                    Map<String, String> metadata = new HashMap<>(instance.metadata());
-                    metadata.keySet().removeAll(REPORTS);
-                    return List.of(
-                            instance.instanceId(),
-                            instance.host(),
-                            instance.port(),
-                            instance.secure(),
-                            instance.member(),
-                            instance.suspected(),
-                            metadata);
-                })
-                .toList();
+    @SuppressWarnings("ReferenceEquality") // lists and instances that have not changed are usually the same objects
+    private static boolean areEqualWithoutReports(List<ServiceInstance> some, List<ServiceInstance> others) {
+        boolean equal = some.size() == others.size();
+        for (int i = 0; equal && some != others && i < some.size(); i++) {
+            equal = some.get(i) == others.get(i) || withoutReports(some.get(i)).equals(withoutReports(others.get(i)));
+        }
+        return equal;
+    }
+
+    private static List<?> withoutReports(ServiceInstance instance) {
+        Map<String, String> metadata = new HashMap<>(instance.metadata());
+        metadata.keySet().removeAll(REPORTS);
+        return List.of(
+                instance.instanceId(),
+                instance.host(),
+                instance.port(),
+                instance.secure(),
+                instance.member(),
+                instance.suspected(),
+                metadata);
     }
 
     @Override

@@ -7,41 +7,54 @@ import io.gossip.runtime.Printable;
 import io.gossip.spring.boot.internal.NonBlockingThreads;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashMap;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.cloud.client.ServiceInstance;
 
 /**
- * The catalog as Spring Cloud's service instances, converted once for each catalog and not for each lookup. Lock-free.
+ * The catalog as Spring Cloud's service instances, converted once for each change of a service and not for each lookup.
+ * Lookups take no lock.
  *
  * <p>A lookup first uses the exact name of a service, then ignores case, because callers use the name as a host name,
  * and applications that come from Eureka often write it in capitals. A member may announce any text as its host.
  * Instances whose host cannot be part of a URL are left out, or the callers would get an exception.
  *
- * <p>A catalog stays the same object until a service changes, so identity tells whether the conversion is current. Two
- * threads that find it outdated both convert; the results are equal.
+ * <p>A catalog and its lists stay the same objects until they change, so identity tells whether a conversion is current.
+ * Two threads that find it outdated both convert; the results are equal.
  */
 public final class CatalogView {
 
     private static final Logger log = LoggerFactory.getLogger(CatalogView.class);
 
+    /** One service. */
     private record Converted(
-            Catalog source,
-            List<String> services,
-            Map<String, List<ServiceInstance>> instances,
-            Map<String, List<ServiceInstance>> byLowerCase) {}
+            List<io.gossip.discovery.ServiceInstance> source,
+            IdentityHashMap<io.gossip.discovery.ServiceInstance, ServiceInstance> wrapped,
+            List<ServiceInstance> instances) {
+
+        static final Converted NONE = new Converted(List.of(), new IdentityHashMap<>(), List.of());
+    }
+
+    private record Names(List<String> services, Map<String, List<String>> byLowerCase) {}
+
+    /** The services that have a usable instance. */
+    private record Usable(Catalog catalog, List<String> services) {}
 
     private final ServiceCatalog catalog;
     private final Supplier<CompletableFuture<?>> firstJoin;
     private final LogLimiter complaints = new LogLimiter(System::nanoTime, Duration.ofMinutes(10), 100);
-    private volatile Converted converted = new Converted(Catalog.EMPTY, List.of(), Map.of(), Map.of());
+    private final Map<String, Converted> converted = new ConcurrentHashMap<>();
+    private volatile Names names = new Names(List.of(), Map.of());
+    private volatile Usable usable = new Usable(Catalog.EMPTY, List.of());
 
     /**
      * Creates a view of a catalog.
@@ -82,15 +95,18 @@ public final class CatalogView {
      * The current instances of a service.
      *
      * @param service name of the service; case matters only if another service has the same name in another case
-     * @return unmodifiable; the same object until a service changes
+     * @return unmodifiable; the same object until the service changes
      */
     public List<ServiceInstance> instances(String service) {
-        Converted now = current();
-        List<ServiceInstance> found = now.instances.get(service);
-        if (found == null) {
-            found = now.byLowerCase.get(service.toLowerCase(Locale.ROOT));
+        Catalog now = catalog.current();
+        List<ServiceInstance> found = instances(now, service);
+        if (found.isEmpty()) {
+            List<String> spellings = names(now).byLowerCase.getOrDefault(service.toLowerCase(Locale.ROOT), List.of());
+            for (int i = 0; found.isEmpty() && i < spellings.size(); i++) {
+                found = instances(now, spellings.get(i));
+            }
         }
-        return found != null ? found : List.of();
+        return found;
     }
 
     /**
@@ -98,36 +114,65 @@ public final class CatalogView {
      *
      * @return unmodifiable and sorted; the same object until a service changes
      */
+    @SuppressWarnings("ReferenceEquality") // see the class comment
     public List<String> services() {
-        return current().services;
+        Catalog now = catalog.current();
+        Usable known = usable;
+        if (known.catalog != now) {
+            List<String> services = now.services().stream()
+                    .filter(service -> !instances(now, service).isEmpty())
+                    .toList();
+            known = new Usable(now, services.equals(known.services) ? known.services : services);
+            usable = known;
+        }
+        return known.services;
     }
 
     @SuppressWarnings("ReferenceEquality") // see the class comment
-    private Converted current() {
-        Catalog now = catalog.current();
-        Converted known = converted;
-        return known.source == now ? known : convert(now);
+    private Names names(Catalog now) {
+        Names known = names;
+        if (known.services != now.services()) {
+            known = new Names(
+                    now.services(),
+                    now.services().stream().collect(Collectors.groupingBy(name -> name.toLowerCase(Locale.ROOT))));
+            names = known;
+            converted.keySet().removeIf(service -> now.instances(service).isEmpty());
+        }
+        return known;
     }
 
-    private Converted convert(Catalog source) {
-        List<String> services = new ArrayList<>();
-        Map<String, List<ServiceInstance>> instances = new HashMap<>();
-        Map<String, List<ServiceInstance>> byLowerCase = new HashMap<>();
-        for (String service : source.services()) {
-            List<ServiceInstance> usable = source.instances(service).stream()
-                    .map(GossipServiceInstance::new)
-                    .filter(this::isUsable)
-                    .<ServiceInstance>map(instance -> instance)
-                    .toList();
-            if (!usable.isEmpty()) {
-                services.add(service);
-                instances.put(service, usable);
-                byLowerCase.putIfAbsent(service.toLowerCase(Locale.ROOT), usable);
+    @SuppressWarnings("ReferenceEquality") // see the class comment
+    private List<ServiceInstance> instances(Catalog now, String service) {
+        List<io.gossip.discovery.ServiceInstance> source = now.instances(service);
+        if (source.isEmpty()) {
+            return List.of();
+        }
+        Converted known = converted.getOrDefault(service, Converted.NONE);
+        if (known.source != source) {
+            names(now);
+            known = convert(source, known);
+            converted.put(service, known);
+        }
+        return known.instances;
+    }
+
+    /** Keeps the objects of instances that have not changed. */
+    private Converted convert(List<io.gossip.discovery.ServiceInstance> source, Converted before) {
+        IdentityHashMap<io.gossip.discovery.ServiceInstance, ServiceInstance> wrapped =
+                new IdentityHashMap<>(source.size());
+        List<ServiceInstance> instances = new ArrayList<>(source.size());
+        for (io.gossip.discovery.ServiceInstance instance : source) {
+            ServiceInstance known = before.wrapped.get(instance);
+            if (known == null) {
+                GossipServiceInstance fresh = new GossipServiceInstance(instance);
+                known = isUsable(fresh) ? fresh : null;
+            }
+            if (known != null) {
+                wrapped.put(instance, known);
+                instances.add(known);
             }
         }
-        Converted fresh = new Converted(source, List.copyOf(services), instances, byLowerCase);
-        converted = fresh;
-        return fresh;
+        return new Converted(source, wrapped, List.copyOf(instances));
     }
 
     private boolean isUsable(GossipServiceInstance instance) {

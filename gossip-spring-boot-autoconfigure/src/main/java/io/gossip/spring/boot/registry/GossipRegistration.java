@@ -46,6 +46,9 @@ public final class GossipRegistration implements Registration {
     private volatile boolean ready = true;
     private volatile Reported reported = new Reported();
 
+    /** The values that the registry has accepted last. */
+    private volatile @Nullable ServiceRegistration accepted;
+
     /** Shared with a registration that replaces this one. */
     private static final class Reported {
         private final CompletableFuture<Void> firstOffer = new CompletableFuture<>();
@@ -192,6 +195,26 @@ public final class GossipRegistration implements Registration {
                 || address == null
                 || !address.isLoopbackAddress()
                 || nodeAddress().isLoopbackAddress();
+    }
+
+    /** Records values that the registry has accepted. */
+    void accept(ServiceRegistration values) {
+        accepted = values;
+    }
+
+    /** Whether the registry has not accepted these values yet. */
+    boolean differs(ServiceRegistration values) {
+        return !values.equals(accepted);
+    }
+
+    /** Takes back what the application has changed since the registry last accepted it. */
+    void restore() {
+        ServiceRegistration values = accepted;
+        if (values != null) {
+            port = values.port();
+            metadata.putAll(values.metadata());
+            metadata.keySet().retainAll(values.metadata().keySet());
+        }
     }
 
     /** The service to write into the node's tags. */

@@ -1,16 +1,20 @@
 package io.gossip.spring.boot.registry;
 
+import io.gossip.discovery.ServiceRegistration;
+import io.gossip.discovery.internal.LargeMetadata;
 import io.gossip.runtime.ConfigurationException;
 import io.gossip.serf.Member;
 import io.gossip.serf.Serf;
 import io.gossip.serf.SerfState;
 import io.gossip.serf.Tags;
 import io.gossip.serf.TagsTooLargeException;
+import io.gossip.serf.internal.Attachment;
 import io.gossip.spring.boot.TagBudget;
 import io.gossip.spring.boot.internal.SelfReport;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -25,7 +29,8 @@ import org.springframework.http.HttpStatus;
 import org.springframework.web.bind.annotation.ResponseStatus;
 
 /**
- * Offers services by writing them into the tags of this node, which all members receive.
+ * Offers services by writing them into the tags of this node, which all members receive. If they do not fit, the
+ * metadata that routing does not need is replaced by its fingerprint, and the members fetch it.
  *
  * <p>A service is offered if it is registered, if its operator has not taken it out of service ({@link #setStatus}),
  * and if the application accepts traffic. Each of these conditions changes independently. Otherwise the tag
@@ -49,10 +54,25 @@ public final class GossipServiceRegistry implements ServiceRegistry<GossipRegist
 
     /** The entries of a report with the values that mean nothing, in the order in which they get room. */
     private static final List<Map.Entry<String, String>> REPORTS = List.of(
-            Map.entry(SelfReport.HINTED_ONLY, "false"),
             Map.entry(SelfReport.UNHEALTHY, "false"),
             Map.entry(SelfReport.FAILING, "false"),
             Map.entry(SelfReport.WARMTH, "100"));
+
+    /**
+     * The services in the tags.
+     *
+     * @param own the tags of the services
+     * @param attachment the metadata that has no room there; null if all has
+     * @param changed these tags, and shared ones to restore
+     * @param removed the tags of the services that are no longer needed
+     * @param all the tags of the node afterwards
+     */
+    private record Layout(
+            Map<String, String> own,
+            @Nullable Attachment attachment,
+            Map<String, String> changed,
+            Set<String> removed,
+            Map<String, String> all) {}
 
     private static final Logger log = LoggerFactory.getLogger(GossipServiceRegistry.class);
 
@@ -73,8 +93,8 @@ public final class GossipServiceRegistry implements ServiceRegistry<GossipRegist
     /** Bytes that the tags may have with reports; fewer than the limit if the node's packets have proved too small. */
     private int room = Tags.LIMIT;
 
-    /** The names of all tags that reports have had. One that was removed a moment ago may still be in the current tags. */
-    private final Set<String> reportTags = new HashSet<>();
+    /** The names of tags that were removed a moment ago, and may still be in the current tags. */
+    private final Set<String> passingTags = new HashSet<>();
 
     private final Set<String> reportsWithoutRoom = new HashSet<>();
 
@@ -101,6 +121,8 @@ public final class GossipServiceRegistry implements ServiceRegistry<GossipRegist
      * has set is kept.
      *
      * @param registration the service
+     * @throws IllegalArgumentException if its metadata is invalid or too large; a registered service then gets back the
+     *     metadata that it had
      */
     @Override
     public synchronized void register(@Nullable GossipRegistration registration) {
@@ -115,7 +137,7 @@ public final class GossipServiceRegistry implements ServiceRegistry<GossipRegist
             registration.replaces(wanted.get(known));
             wanted.set(known, registration);
         }
-        announce(wanted);
+        announceOrRestore(wanted);
     }
 
     @Override
@@ -124,7 +146,7 @@ public final class GossipServiceRegistry implements ServiceRegistry<GossipRegist
         if (known >= 0) {
             List<GossipRegistration> wanted = new ArrayList<>(registered);
             wanted.remove(known);
-            announce(wanted);
+            announceAnyway(wanted);
         }
     }
 
@@ -145,12 +167,19 @@ public final class GossipServiceRegistry implements ServiceRegistry<GossipRegist
     @Override
     public synchronized void setStatus(GossipRegistration registration, String status) {
         String wanted = status(status);
-        registration.status(wanted);
         int known = indexOf(registration, registered);
         if (known >= 0) {
-            registered.get(known).status(wanted);
-            refresh();
+            GossipRegistration service = registered.get(known);
+            String before = service.status();
+            service.status(wanted);
+            try {
+                announceAnyway(registered);
+            } catch (IllegalArgumentException noRoom) {
+                service.status(before);
+                throw noRoom;
+            }
         }
+        registration.status(wanted);
         log.info("Set the status of {} to {}", registration, wanted);
     }
 
@@ -160,14 +189,10 @@ public final class GossipServiceRegistry implements ServiceRegistry<GossipRegist
             throw new ConfigurationException(SelfReport.WEIGHT, weight, "0 or more");
         }
         int known = indexOf(registration, registered);
-        Map<String, String> metadata = (known < 0 ? registration : registered.get(known)).getMetadata();
-        String before = metadata.put(SelfReport.WEIGHT, Integer.toString(weight));
-        try {
-            refresh();
-        } catch (IllegalArgumentException tooLarge) {
-            metadata.compute(SelfReport.WEIGHT, (key, rejected) -> before);
-            throw tooLarge;
-        }
+        (known < 0 ? registration : registered.get(known))
+                .getMetadata()
+                .put(SelfReport.WEIGHT, Integer.toString(weight));
+        refresh();
         log.info("Set the weight of {} to {}", registration, weight);
     }
 
@@ -205,9 +230,13 @@ public final class GossipServiceRegistry implements ServiceRegistry<GossipRegist
         return (T) (offered.contains(registered.get(known)) ? UP : OUT_OF_SERVICE);
     }
 
-    /** Announces changes of the registered services and of the node's address. */
+    /**
+     * Announces changes of the registered services and of the node's address.
+     *
+     * @throws IllegalArgumentException as {@link #register} does
+     */
     public synchronized void refresh() {
-        announce(registered);
+        announceOrRestore(registered);
     }
 
     /**
@@ -218,7 +247,7 @@ public final class GossipServiceRegistry implements ServiceRegistry<GossipRegist
         Member now = serf.self();
         if (!now.equals(self)) {
             self = now;
-            refresh();
+            announceAnyway(registered);
         }
     }
 
@@ -229,7 +258,7 @@ public final class GossipServiceRegistry implements ServiceRegistry<GossipRegist
     /** Sets whether the application accepts traffic; initially true. */
     synchronized void acceptsTraffic(boolean accepts) {
         acceptsTraffic = accepts;
-        refresh();
+        announceAnyway(registered);
     }
 
     private static int indexOf(GossipRegistration registration, List<GossipRegistration> services) {
@@ -239,6 +268,26 @@ public final class GossipServiceRegistry implements ServiceRegistry<GossipRegist
             }
         }
         return -1;
+    }
+
+    /** Announces the services, or takes back the changes of their metadata and throws. */
+    private void announceOrRestore(List<GossipRegistration> wanted) {
+        try {
+            announce(wanted);
+        } catch (IllegalArgumentException rejected) {
+            registered.forEach(GossipRegistration::restore);
+            throw rejected;
+        }
+    }
+
+    /** Announces something else than metadata, which a change of the metadata in the meantime must not prevent. */
+    private void announceAnyway(List<GossipRegistration> wanted) {
+        try {
+            announceOrRestore(wanted);
+        } catch (IllegalArgumentException rejected) {
+            announce(wanted);
+            log.warn("Took back a change of the metadata: {}", rejected.getMessage());
+        }
     }
 
     /**
@@ -253,7 +302,15 @@ public final class GossipServiceRegistry implements ServiceRegistry<GossipRegist
                         acceptsTraffic && service.isReady() && service.status().equals(UP))
                 .toList();
         self = serf.self();
-        write(Offer.of(nowOffered, reachable, self), self.tags());
+        Map<GossipRegistration, ServiceRegistration> values = new LinkedHashMap<>();
+        reachable.forEach(service -> values.put(service, service.service()));
+        if (nowOffered.size() < reachable.size()
+                && values.entrySet().stream().anyMatch(one -> one.getKey().differs(one.getValue()))) {
+            // What is accepted now must fit when it is offered.
+            layOut(Offer.of(reachable, values, self), self.tags());
+        }
+        write(Offer.of(nowOffered, values, self), self.tags());
+        values.forEach(GossipRegistration::accept);
         offer.instanceIds().forEach(GossipRegistration::listedAs);
         notIn(offered, nowOffered).forEach(service -> log.info("Offering {}", service));
         List<GossipRegistration> withdrawn = notIn(nowOffered, offered);
@@ -270,9 +327,22 @@ public final class GossipServiceRegistry implements ServiceRegistry<GossipRegist
         return others.stream().filter(service -> indexOf(service, some) < 0).toList();
     }
 
-    private void write(Offer wanted, Map<String, String> current) {
-        Map<String, String> tags = new HashMap<>(wanted.tags());
-        Map<String, String> changed = new HashMap<>(tags);
+    /** Those parts of the tags that do not give way to others. */
+    private Layout layOut(Offer wanted, Map<String, String> current) {
+        Map<String, String> whole = new HashMap<>(wanted.tags());
+        whole.putAll(wanted.reported(SelfReport.HINTED_ONLY, "false"));
+        Layout layout = layOut(whole, null, current);
+        if (size(layout.all) > room) {
+            LargeMetadata parts = LargeMetadata.split(whole);
+            Layout split = layOut(parts.tags(), parts.attachment(), current);
+            layout = size(split.all) < size(layout.all) ? split : layout;
+        }
+        TagBudget.check(layout.all);
+        return layout;
+    }
+
+    private Layout layOut(Map<String, String> own, @Nullable Attachment attachment, Map<String, String> current) {
+        Map<String, String> changed = new HashMap<>(own);
         // Restores shared tags that a service has replaced or that other code has removed.
         sharedTags.forEach((key, value) -> {
             if (written.containsKey(key) || !current.containsKey(key)) {
@@ -283,27 +353,43 @@ public final class GossipServiceRegistry implements ServiceRegistry<GossipRegist
         removed.removeAll(changed.keySet());
         Map<String, String> all = new TreeMap<>(current);
         all.keySet().removeAll(removed);
-        all.keySet().removeAll(reportTags);
+        all.keySet().removeAll(passingTags);
         all.putAll(changed);
-        TagBudget.check(all);
-        Map<String, String> reports = reportsThatFit(wanted, all);
-        reportTags.addAll(reports.keySet());
-        tags.putAll(reports);
-        changed.putAll(reports);
-        all.putAll(reports);
+        return new Layout(own, attachment, changed, removed, all);
+    }
+
+    private void write(Offer wanted, Map<String, String> current) {
+        Layout layout = layOut(wanted, current);
+        Map<String, String> reports = reportsThatFit(wanted, layout.all);
+        Map<String, String> tags = with(layout.own, reports);
+        Map<String, String> changed = with(layout.changed, reports);
+        Map<String, String> all = with(layout.all, reports);
         // Tags that were written before may not be part of the current tags yet.
         boolean changes = !tags.equals(written) || !all.equals(current);
+        passingTags.retainAll(current.keySet());
+        passingTags.addAll(layout.removed);
+        passingTags.removeAll(changed.keySet());
         offer = wanted;
         written = tags;
         if (changes && serf.state() == SerfState.ALIVE) {
-            CompletableFuture<Void> unused = serf.changeTags(changed, removed).whenComplete((done, failure) -> {
-                if (failure instanceof ConfigurationException && !reports.isEmpty()) {
+            CompletableFuture<Void> change = layout.attachment == null
+                    ? serf.changeTags(changed, layout.removed)
+                    : serf.attachments().changeTags(changed, layout.removed, layout.attachment);
+            boolean mayShrink = size(all) <= room;
+            CompletableFuture<Void> unused = change.whenComplete((done, failure) -> {
+                if (failure instanceof ConfigurationException && mayShrink) {
                     writeLessThan(size(all));
                 } else if (failure != null && serf.state() == SerfState.ALIVE) {
                     log.warn("Could not announce the tags {}", changed, failure);
                 }
             });
         }
+    }
+
+    private static Map<String, String> with(Map<String, String> tags, Map<String, String> more) {
+        Map<String, String> both = new HashMap<>(tags);
+        both.putAll(more);
+        return both;
     }
 
     private synchronized void writeLessThan(int bytes) {
@@ -334,7 +420,7 @@ public final class GossipServiceRegistry implements ServiceRegistry<GossipRegist
         try {
             return Tags.encode(tags).length();
         } catch (TagsTooLargeException e) {
-            return Integer.MAX_VALUE;
+            return e.size();
         }
     }
 

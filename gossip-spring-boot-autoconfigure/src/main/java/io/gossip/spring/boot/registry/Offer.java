@@ -9,6 +9,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 
@@ -31,14 +32,16 @@ record Offer(
      * that callers that know its address from another registry can tell that it is out of service.
      *
      * @param offered the services to offer; the first one gets no suffix
-     * @param registered all reachable services, offered or not
+     * @param registered all reachable services, offered or not, with their values
      * @param self the node
      */
-    static Offer of(List<GossipRegistration> offered, List<GossipRegistration> registered, Member self) {
-        Map<String, String> tags = new TreeMap<>(ServiceTags.toTags(
-                offered.stream().map(GossipRegistration::service).toList(), Map.of()));
+    static Offer of(
+            List<GossipRegistration> offered, Map<GossipRegistration, ServiceRegistration> registered, Member self) {
+        Map<String, String> tags = new TreeMap<>(
+                ServiceTags.toTags(offered.stream().map(registered::get).toList(), Map.of()));
         if (offered.isEmpty() && !registered.isEmpty()) {
-            tags.putAll(ServiceTags.toTags(List.of(registered.get(0).service()), Map.of()));
+            tags.putAll(
+                    ServiceTags.toTags(List.of(registered.values().iterator().next()), Map.of()));
             tags.keySet().retainAll(Set.of(ServiceTags.PORT, ServiceTags.HOST));
         }
         // ServiceTags chooses the suffixes; parse the tags as other nodes do to find them.
@@ -47,7 +50,7 @@ record Offer(
         Map<GossipRegistration, String> ids = new LinkedHashMap<>();
         Map<GossipRegistration, String> suffixes = new LinkedHashMap<>();
         for (GossipRegistration registration : offered) {
-            ServiceInstance instance = take(registration.service(), self, listed);
+            ServiceInstance instance = take(Objects.requireNonNull(registered.get(registration)), self, listed);
             String suffix =
                     instance.instanceId().substring(self.name().length()).replaceFirst("^/", ".");
             suffixes.put(registration, suffix);

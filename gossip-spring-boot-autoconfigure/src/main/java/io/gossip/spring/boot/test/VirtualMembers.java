@@ -3,6 +3,7 @@ package io.gossip.spring.boot.test;
 import io.gossip.GossipNode;
 import io.gossip.discovery.ServiceRegistration;
 import io.gossip.discovery.ServiceTags;
+import io.gossip.discovery.internal.LargeMetadata;
 import io.gossip.memberlist.Environment;
 import io.gossip.memberlist.MemberlistConfig;
 import io.gossip.memberlist.MemberlistMetrics;
@@ -11,6 +12,9 @@ import io.gossip.serf.Member;
 import io.gossip.serf.MemberStatus;
 import io.gossip.serf.Serf;
 import io.gossip.serf.SerfConfig;
+import io.gossip.serf.Tags;
+import io.gossip.serf.TagsTooLargeException;
+import io.gossip.serf.internal.Attachment;
 import io.gossip.spring.boot.event.GossipEventPublisher;
 import io.gossip.spring.boot.internal.SelfReport;
 import io.gossip.virtual.VirtualNetwork;
@@ -108,13 +112,18 @@ public final class VirtualMembers implements AutoCloseable {
         }
         boolean secure = "https".equals(uri.getScheme());
         int port = uri.getPort() > 0 ? uri.getPort() : secure ? 443 : 80;
-        return start(
-                service,
-                ServiceTags.toTags(
-                        List.of(new ServiceRegistration(service, port, secure, uri.getHost(), metadata)), Map.of()));
+        Map<String, String> tags = ServiceTags.toTags(
+                List.of(new ServiceRegistration(service, port, secure, uri.getHost(), metadata)), Map.of());
+        try {
+            Tags.encode(tags);
+        } catch (TagsTooLargeException tooLarge) {
+            LargeMetadata parts = LargeMetadata.split(tags);
+            return start(service, parts.tags(), parts.attachment());
+        }
+        return start(service, tags, null);
     }
 
-    private Serf start(String service, Map<String, String> tags) {
+    private Serf start(String service, Map<String, String> tags, @Nullable Attachment attachment) {
         Cluster current = cluster();
         int number = current.members.size() + 1;
         String name = service + "-" + number;
@@ -130,7 +139,13 @@ public final class VirtualMembers implements AutoCloseable {
                         SerfConfig.builder(settings).tags(tags).build(), environment, MemberlistMetrics.NONE, List.of())
                 .join();
         current.members.put(member, environment);
-        await(member, known -> known.status() == MemberStatus.ALIVE);
+        if (attachment != null) {
+            CompletableFuture<Void> unused = member.attachments().changeTags(Map.of(), Set.of(), attachment);
+        }
+        await(
+                member,
+                known -> known.status() == MemberStatus.ALIVE
+                        && !node.serf().attachments().current().awaited());
         return member;
     }
 

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.gossip.Gossip;
 import io.gossip.GossipNode;
 import io.gossip.Profile;
+import io.gossip.discovery.ServiceTags;
 import io.gossip.memberlist.Refinement;
 import io.gossip.runtime.netty.NettyEventLoops;
 import io.gossip.serf.Cause;
@@ -274,10 +275,15 @@ class GossipActuatorAutoConfigurationTest {
     @Test
     void theEndpointListsTheInstancesOfEachService() {
         Member billing = member("b", MemberStatus.FAILED, Map.of("service", "billing", "port", "8080", "zone", "eu-1"));
-        assertThat(GossipEndpoint.services(List.of(
-                        member("a", MemberStatus.ALIVE, Map.of("service", "shop", "port", "443", "secure", "true")),
-                        billing,
-                        member("c", MemberStatus.LEFT, Map.of("service", "billing", "port", "8080")))))
+        assertThat(GossipEndpoint.services(
+                        List.of(
+                                member(
+                                        "a",
+                                        MemberStatus.ALIVE,
+                                        Map.of("service", "shop", "port", "443", "secure", "true")),
+                                billing,
+                                member("c", MemberStatus.LEFT, Map.of("service", "billing", "port", "8080"))),
+                        ServiceTags::fromMember))
                 .isEqualTo(Map.of(
                         "shop",
                         List.of(new InstanceDescriptor("a", "a", "https://10.0.0.1:443", null, "up", Map.of())),

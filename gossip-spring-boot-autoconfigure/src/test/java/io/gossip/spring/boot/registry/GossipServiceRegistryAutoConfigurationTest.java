@@ -216,7 +216,17 @@ class GossipServiceRegistryAutoConfigurationTest {
 
     @Test
     void failsToStartIfTheMetadataIsTooLarge() {
-        withPort.withPropertyValues("gossip.registration.metadata.long=" + "x".repeat(600))
+        withPort.withPropertyValues("gossip.registration.metadata.long=" + "x".repeat(16_384))
+                .run(context -> assertThat(context)
+                        .getFailure()
+                        .rootCause()
+                        .hasMessage("metadata is 16393 bytes long, of which the entry 'long' takes most,"
+                                + " but must be at most 16384 bytes for all services of a member"));
+    }
+
+    @Test
+    void failsToStartIfWhatRoutingNeedsIsTooLarge() {
+        withPort.withPropertyValues("gossip.registration.metadata.hint=" + "x".repeat(600))
                 .run(context -> assertThat(context)
                         .getFailure()
                         .hasRootCauseInstanceOf(TagsTooLargeException.class)

@@ -12,6 +12,7 @@ import io.gossip.Gossip;
 import io.gossip.GossipNode;
 import io.gossip.discovery.ServiceInstance;
 import io.gossip.discovery.ServiceRegistration;
+import io.gossip.serf.Tags;
 import io.gossip.spring.boot.internal.SelfReport;
 import java.util.List;
 import java.util.Map;
@@ -26,6 +27,9 @@ import org.slf4j.LoggerFactory;
 class GossipServiceRegistryTest {
 
     private static final Map<String, String> UNHEALTHY = Map.of(SelfReport.UNHEALTHY, "true");
+
+    private static final String LARGE = "x".repeat(16_000);
+    private static final String TOO_LARGE = "x".repeat(16_384);
 
     private final GossipNode node = Gossip.builder()
             .bind("127.0.0.1", 0)
@@ -255,7 +259,7 @@ class GossipServiceRegistryTest {
         registry.report(billing, UNHEALTHY);
         registry.register(billing);
         awaitReport(SelfReport.of(UNHEALTHY));
-        billing.getMetadata().put("large", "x".repeat(600));
+        billing.getMetadata().put("large", TOO_LARGE);
         assertThatIllegalArgumentException().isThrownBy(() -> registry.register(billing));
 
         registry.report(billing, Map.of());
@@ -265,12 +269,103 @@ class GossipServiceRegistryTest {
 
     @Test
     void aWeightWithoutRoomChangesNothing() {
-        billing.getMetadata().put("large", "x".repeat(455));
+        billing.getMetadata().put("hint", "x".repeat(455));
         registry.register(billing);
 
         assertThatIllegalArgumentException().isThrownBy(() -> registry.setWeight(billing, 1_000_000_000));
 
         assertThat(billing.getMetadata()).containsEntry("weight", "1");
+    }
+
+    @Test
+    void metadataStaysInTheTagsUpToTheLastByte() {
+        billing.getMetadata().put("large", "x".repeat(457));
+        registry.register(billing);
+        awaitWeight("1");
+        assertThat(Tags.encode(node.serf().self().tags()).length()).isEqualTo(Tags.LIMIT);
+
+        billing.getMetadata().put("large", "x".repeat(458));
+        registry.register(billing);
+        awaitMetadata(Map.of("team", "red", "weight", "1", "large", "x".repeat(458)));
+        assertThat(node.serf().self().tags()).containsOnlyKeys("team", "service", "port", "weight", "gossip-metadata");
+
+        billing.getMetadata().remove("large");
+        registry.register(billing);
+        awaitTags(Map.of("team", "red", "service", "billing", "port", "8080", "weight", "1"));
+    }
+
+    @Test
+    void whatRoutingNeedsStaysInTheTagsOfEachService() {
+        Map<String, String> routing = Map.of("zone", "a", "hint", "blue", "weight", "2", "gRPC_port", "9090");
+        billing.getMetadata().putAll(routing);
+        billing.getMetadata().putAll(Map.of("large", LARGE, "team", "green"));
+        registry.register(billing);
+        registry.register(registration("billing-admin", 8081, Map.of("zone", "b", "large", "small")));
+
+        await().until(() -> !node.catalog().instances("billing-admin").isEmpty());
+        assertThat(node.serf().self().tags()).containsAllEntriesOf(routing).containsEntry("zone.admin", "b");
+        assertThat(offered().get(0).metadata()).isEqualTo(billing.getMetadata());
+        assertThat(node.catalog().instances("billing-admin").get(0).metadata())
+                .containsEntry("large", "small")
+                .containsEntry("team", "green");
+    }
+
+    @Test
+    void aReportDoesNotChangeTheFingerprint() {
+        billing.getMetadata().put("large", LARGE);
+        registry.register(billing);
+        awaitWeight("1");
+        String fingerprint = node.serf().self().tags().get("gossip-metadata");
+
+        registry.report(billing, UNHEALTHY);
+
+        awaitReport(SelfReport.of(UNHEALTHY));
+        assertThat(node.serf().self().tags()).containsEntry("gossip-metadata", fingerprint);
+    }
+
+    @Test
+    void metadataGivesWayToTheMarkOfACanary() {
+        Map<String, String> canary = Map.of(SelfReport.HINTED_ONLY, "true");
+        billing.getMetadata().put("large", "x".repeat(455));
+        registry.report(billing, canary);
+        registry.register(billing);
+
+        awaitReport(SelfReport.of(canary));
+        assertThat(offered().get(0).metadata()).containsKey("large");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"large,UP", "hint,UP", "port,UP", "large,OUT_OF_SERVICE", "hint,OUT_OF_SERVICE", "port,OUT_OF_SERVICE"})
+    void aRejectedChangeLeavesTheRegistrationAsItWas(String key, String status) {
+        registry.register(billing);
+        registry.setStatus(billing, status);
+        billing.getMetadata().put(key, TOO_LARGE);
+        billing.getMetadata().put("weight", "2");
+
+        assertThatIllegalArgumentException().isThrownBy(() -> registry.register(billing));
+
+        assertThat(billing.getMetadata()).isEqualTo(Map.of("weight", "1"));
+        registry.setStatus(billing, "DOWN");
+        awaitNothingOffered();
+        registry.setStatus(billing, "UP");
+        awaitWeight("1");
+    }
+
+    @Test
+    void metadataThatWasNotRegisteredDoesNotPreventAChangeOfStatus() {
+        registry.register(billing);
+        registry.acceptsTraffic(false);
+        awaitTags(Map.of("team", "red", "port", "8080"));
+        billing.getMetadata().put("large", TOO_LARGE);
+
+        registry.acceptsTraffic(true);
+
+        awaitMetadata(Map.of("team", "red", "weight", "1"));
+    }
+
+    private void awaitMetadata(Map<String, String> metadata) {
+        await().untilAsserted(() ->
+                assertThat(offered()).extracting(ServiceInstance::metadata).containsExactly(metadata));
     }
 
     private void awaitReport(SelfReport report) {

@@ -1,13 +1,14 @@
-package io.gossip.discovery;
+package io.gossip.discovery.internal;
 
 import io.gossip.transport.IpLiteral;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Validates the host of a service. Anything but a host name or an IP address would break the URLs that callers build from it. */
-final class ServiceHost {
+public final class ServiceHost {
 
-    static final String ALLOWED = "a host name or an IP address";
+    /** Describes valid hosts, for messages. */
+    public static final String ALLOWED = "a host name or an IP address";
 
     private static final int MAX_LENGTH = 253;
 
@@ -19,8 +20,13 @@ final class ServiceHost {
 
     private ServiceHost() {}
 
-    /** Returns the host, without the brackets of an IPv6 address, or null if it is invalid. */
-    static @Nullable String parse(String text) {
+    /**
+     * Reads a host.
+     *
+     * @param text as configured or announced
+     * @return the host, without the brackets of an IPv6 address; null if it is invalid
+     */
+    public static @Nullable String parse(String text) {
         boolean bracketed = text.startsWith("[") && text.endsWith("]");
         String host = bracketed ? text.substring(1, text.length() - 1) : text;
         if (IpLiteral.isWellFormed(host)) {

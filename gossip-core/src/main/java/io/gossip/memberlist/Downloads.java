@@ -1,0 +1,243 @@
+package io.gossip.memberlist;
+
+import io.gossip.memberlist.internal.Pages;
+import io.gossip.runtime.EventLoop;
+import io.gossip.runtime.Timer;
+import io.gossip.wire.Bytes;
+import io.gossip.wire.Message;
+import io.gossip.wire.Message.PushPull;
+import io.gossip.wire.WireOutput;
+import java.net.InetSocketAddress;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Queue;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Fetches content by its fingerprint (protocol reference, section 12.6), so it does not matter who sends it. {@link Chains}
+ * and {@link PageExchange} each have their own, so that membership does not wait for pages.
+ */
+final class Downloads {
+
+    static final int MAX_MISSING = 10_000;
+    static final int MAX_REQUESTS = 8;
+    static final int MAX_PER_REQUEST = PushPull.MAX_WANTED_BYTES / Pages.FINGERPRINT_BYTES;
+
+    /** How long content is searched for, unless the timeout of streams is longer. */
+    static final Duration PATIENCE = Duration.ofSeconds(10);
+
+    /** After this time the next node is asked, well before a suspicion ends. A late answer still counts. */
+    private static final long RETRY_NANOS = Duration.ofSeconds(1).toNanos();
+
+    /** What differs between the kinds of content. */
+    interface User {
+
+        /** A random member that may have the content; null if there is none. */
+        @Nullable
+        InetSocketAddress anyMember();
+
+        /** Whether the next of the given sources is asked as soon as one has answered without the content. */
+        boolean isInAHurry();
+
+        /** Called for all content that arrives, wanted or not, before those that wait for it. */
+        void arrived(Bytes fingerprint, Bytes content);
+    }
+
+    private final MemberlistConfig config;
+    private final EventLoop loop;
+    private final Supplier<StreamClient> streams;
+    private final User user;
+    private final Map<Bytes, Search> missing = new LinkedHashMap<>();
+    private int requests;
+    private @Nullable Timer nextRetry;
+    private boolean stopped;
+
+    Downloads(MemberlistConfig config, EventLoop loop, Supplier<StreamClient> streams, User user) {
+        this.config = config;
+        this.loop = loop;
+        this.streams = streams;
+        this.user = user;
+    }
+
+    /**
+     * Notes that content is needed; {@link #fetch} asks for it.
+     *
+     * @param sources the nodes to ask first, in this order; random members follow
+     */
+    void want(Bytes fingerprint, List<InetSocketAddress> sources) {
+        if (missing.size() < MAX_MISSING) {
+            missing.computeIfAbsent(fingerprint, any -> new Search(sources, loop.nanoTime()));
+        }
+    }
+
+    /**
+     * Waits for content.
+     *
+     * @param then receives the content, or no bytes if it was not found; immediately unless it is being searched for
+     */
+    void await(Bytes fingerprint, Consumer<Bytes> then) {
+        Search search = missing.get(fingerprint);
+        if (search == null) {
+            then.accept(Bytes.EMPTY);
+        } else {
+            search.waiting.add(then);
+        }
+    }
+
+    /** Asks for the missing content whose turn it is, with one request to each node. */
+    void fetch() {
+        if (stopped || missing.isEmpty()) {
+            return;
+        }
+        if (nextRetry == null) {
+            nextRetry = loop.schedule(RETRY_NANOS, this::retry);
+        }
+        if (requests == MAX_REQUESTS) {
+            return;
+        }
+        InetSocketAddress anyone = user.anyMember();
+        Map<InetSocketAddress, List<Bytes>> batches = new LinkedHashMap<>();
+        long now = loop.nanoTime();
+        missing.forEach((fingerprint, search) -> {
+            InetSocketAddress source = search.sources.isEmpty() ? anyone : search.sources.peek();
+            if (source == null || now - search.dueAt < 0) {
+                return;
+            }
+            if (requests + batches.size() < MAX_REQUESTS) {
+                batches.computeIfAbsent(source, any -> new ArrayList<>());
+            }
+            List<Bytes> batch = batches.get(source);
+            if (batch != null && batch.size() < MAX_PER_REQUEST) {
+                batch.add(fingerprint);
+                search.sources.poll();
+                search.dueAt = now + RETRY_NANOS;
+            }
+        });
+        requests += batches.size();
+        batches.forEach(this::request);
+    }
+
+    private void request(InetSocketAddress source, List<Bytes> fingerprints) {
+        long timeout = config.streams().timeout().toNanos();
+        WireOutput wanted = new WireOutput(fingerprints.size() * Pages.FINGERPRINT_BYTES);
+        fingerprints.forEach(wanted::put);
+        PushPull request = message(wanted.toBytes(), Bytes.EMPTY);
+        streams.get().exchange(source, send -> send.accept(request), timeout, new StreamClient.Listener() {
+            @Override
+            public void responded(Message response) {
+                if (response instanceof PushPull answer) {
+                    received(answer.chains(), MAX_PER_REQUEST);
+                }
+                ended(fingerprints);
+            }
+
+            @Override
+            public void failed(String why) {
+                ended(fingerprints);
+            }
+        });
+    }
+
+    private void ended(List<Bytes> requested) {
+        requests--;
+        for (Bytes fingerprint : requested) {
+            Search search = missing.get(fingerprint);
+            if (search != null && !search.sources.isEmpty() && user.isInAHurry()) {
+                search.dueAt = loop.nanoTime();
+            }
+        }
+        fetch();
+    }
+
+    private void retry() {
+        nextRetry = null;
+        long patience = Math.max(PATIENCE.toNanos(), config.streams().timeout().toNanos());
+        long now = loop.nanoTime();
+        missing.entrySet().stream()
+                .filter(search -> now - search.getValue().beganAt >= patience)
+                .map(Map.Entry::getKey)
+                .toList()
+                .forEach(fingerprint -> end(fingerprint, Bytes.EMPTY));
+        fetch();
+    }
+
+    /**
+     * Takes the contents of a push/pull, up to the first that breaks a limit.
+     *
+     * @return their fingerprints
+     */
+    List<Bytes> received(Bytes list, int most) {
+        List<Bytes> fingerprints = new ArrayList<>();
+        ByteBuffer in = list.asBuffer();
+        while (!stopped && fingerprints.size() < most && in.remaining() > Short.BYTES) {
+            int length = in.getShort() & 0xFFFF;
+            if (length == 0 || length > Math.min(in.remaining(), Pages.MAX_BYTES)) {
+                break;
+            }
+            Bytes content = Proof.take(in, length);
+            Bytes fingerprint = Pages.fingerprintOf(content);
+            fingerprints.add(fingerprint);
+            user.arrived(fingerprint, content);
+            end(fingerprint, content);
+        }
+        return fingerprints;
+    }
+
+    private void end(Bytes fingerprint, Bytes content) {
+        Search search = missing.remove(fingerprint);
+        if (search != null) {
+            search.waiting.forEach(then -> then.accept(content));
+        }
+    }
+
+    /**
+     * Encodes contents for a push/pull.
+     *
+     * @param kept returns the content with a fingerprint, or no bytes if it is not here
+     */
+    static Bytes list(Bytes fingerprints, UnaryOperator<Bytes> kept) {
+        WireOutput out = new WireOutput(0);
+        for (ByteBuffer in = fingerprints.asBuffer(); in.remaining() >= Pages.FINGERPRINT_BYTES; ) {
+            Bytes content = kept.apply(Proof.take(in, Pages.FINGERPRINT_BYTES));
+            if (!content.isEmpty()) {
+                out.putShort(content.length());
+                out.put(content);
+            }
+        }
+        return out.toBytes();
+    }
+
+    static PushPull message(Bytes wanted, Bytes contents) {
+        return new PushPull(false, List.of(), Bytes.EMPTY, 0, List.of(), wanted, contents);
+    }
+
+    void stop() {
+        stopped = true;
+        missing.clear();
+        if (nextRetry != null) {
+            nextRetry.cancel();
+        }
+    }
+
+    /** The search for one content. */
+    private static final class Search {
+        private final Queue<InetSocketAddress> sources;
+        private final List<Consumer<Bytes>> waiting = new ArrayList<>();
+        private final long beganAt;
+        private long dueAt;
+
+        Search(List<InetSocketAddress> sources, long now) {
+            this.sources = new ArrayDeque<>(sources);
+            this.beganAt = now;
+            this.dueAt = now;
+        }
+    }
+}

@@ -1,0 +1,72 @@
+package io.gossip.memberlist;
+
+import io.gossip.memberlist.internal.Pages;
+import io.gossip.runtime.EventLoop;
+import io.gossip.wire.Bytes;
+import io.gossip.wire.NodeState;
+import java.net.InetSocketAddress;
+import java.util.List;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** Chooses whom to ask for pages (serf protocol reference, section 3.13). */
+final class PageExchange implements Pages, Downloads.User {
+
+    private final MemberlistConfig config;
+    private final MemberTable table;
+    private final Downloads downloads;
+    private @Nullable Store store;
+
+    PageExchange(MemberlistConfig config, EventLoop loop, MemberTable table, Supplier<StreamClient> streams) {
+        this.config = config;
+        this.table = table;
+        this.downloads = new Downloads(config, loop, streams, this);
+    }
+
+    @Override
+    public void serve(Store pages) {
+        store = pages;
+    }
+
+    /** The page, or no bytes if it is not here. */
+    Bytes get(Bytes fingerprint) {
+        return store == null ? Bytes.EMPTY : store.get(fingerprint);
+    }
+
+    /** A node that has just joined asks one member for all pages, instead of connecting to each owner. */
+    @Override
+    public void fetch(List<Want> wants) {
+        boolean many = wants.stream().map(Want::owner).distinct().count() > Downloads.MAX_REQUESTS;
+        InetSocketAddress first = many ? anyMember() : null;
+        for (Want want : wants) {
+            downloads.want(want.fingerprint(), first == null ? List.of(want.owner()) : List.of(first, want.owner()));
+            downloads.await(want.fingerprint(), want.then());
+        }
+        downloads.fetch();
+    }
+
+    @Override
+    public @Nullable InetSocketAddress anyMember() {
+        List<MemberEntry> members = table.select(
+                1,
+                entry -> entry.state() == NodeState.ALIVE
+                        && store != null
+                        && store.isKeptBy(entry.name)
+                        && !entry.name.equals(config.name()));
+        return members.isEmpty() ? null : members.get(0).address.socketAddress();
+    }
+
+    /** Callers do not see an instance before its page has arrived. */
+    @Override
+    public boolean isInAHurry() {
+        return true;
+    }
+
+    /** Pages that nobody waits for are dropped. */
+    @Override
+    public void arrived(Bytes fingerprint, Bytes page) {}
+
+    void stop() {
+        downloads.stop();
+    }
+}

@@ -1,0 +1,126 @@
+package io.gossip;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+import static org.awaitility.Awaitility.await;
+
+import io.gossip.discovery.ServiceInstance;
+import io.gossip.discovery.internal.LargeMetadata;
+import io.gossip.discovery.internal.ProxiedInstance;
+import io.gossip.discovery.internal.ProxiedInstances;
+import io.gossip.testing.Authority;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** Content that has no room in the tags, on real sockets. */
+class AttachmentsIT {
+
+    private static final Duration SOON = Duration.ofSeconds(20);
+    private static final Authority AUTHORITY = new Authority("cluster");
+    private static final String LARGE = "x".repeat(16_000);
+
+    private final List<GossipNode> open = new ArrayList<>();
+
+    enum Protection {
+        NONE,
+        KEY,
+        VERIFIED,
+        QUIC
+    }
+
+    @AfterEach
+    void closeAll() {
+        open.forEach(GossipNode::shutdown);
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aNodeHasAllMetadataWhenItsFirstJoinEnds(Protection protection) {
+        GossipNode owner = start(node("billing", protection));
+        offerLargeMetadata(owner);
+
+        GossipNode caller = start(node("caller", protection).seeds(address(owner)));
+
+        assertThat(caller.firstJoin(SOON).join()).isEmpty();
+        assertThat(caller.catalog().instances("billing"))
+                .extracting(ServiceInstance::metadata)
+                .containsExactly(Map.of("large", LARGE));
+    }
+
+    @Test
+    void aNodeKeepsItsMetadataWhenItConnects() {
+        GossipNode caller = start(node("caller", Protection.NONE));
+        GossipNode owner =
+                start(node("billing", Protection.NONE).seeds(address(caller)).connected(false));
+        offerLargeMetadata(owner);
+
+        owner.connect();
+
+        await().atMost(SOON).until(() -> !caller.catalog().services().isEmpty());
+        assertThat(caller.catalog().instances("billing").get(0).metadata()).containsEntry("large", LARGE);
+    }
+
+    @Test
+    void anAgentOffersOnlyWhatItsCertificateCovers() {
+        GossipNode caller = start(node("caller", Protection.VERIFIED));
+        GossipNode lenient = start(node("agent", Protection.NONE)
+                .credentials(AUTHORITY
+                        .issueFor(Authority.newKeys("EC", 256), "agent", "billing")
+                        .credentials())
+                .certifiedNames(CertifiedNames.PROVEN)
+                .seeds(address(caller)));
+
+        new ProxiedInstances(lenient.serf())
+                .offer(List.of(instance("Billing"), instance("payments")))
+                .join();
+
+        await().atMost(SOON).until(() -> !caller.catalog().services().isEmpty());
+        assertThat(caller.catalog().services()).containsExactly("Billing");
+        ProxiedInstances strict = new ProxiedInstances(caller.serf());
+        assertThat(strict.all()).containsExactly(instance("Billing"));
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> strict.check(instance("billing")))
+                .withMessage("the service 'billing' cannot be offered by a node whose certificate is for [caller]");
+    }
+
+    private static void offerLargeMetadata(GossipNode node) {
+        LargeMetadata parts = LargeMetadata.split(Map.of("service", "billing", "port", "80", "large", LARGE));
+        node.serf()
+                .attachments()
+                .changeTags(parts.tags(), Set.of(), parts.attachment())
+                .join();
+    }
+
+    private static ProxiedInstance instance(String service) {
+        return new ProxiedInstance(service, "one", "host", "", 80, false, ProxiedInstance.UP, 1, Map.of(), Map.of());
+    }
+
+    private static GossipBuilder node(String name, Protection protection) {
+        GossipBuilder builder = Gossip.builder().name(name).bind("127.0.0.1", 0).profile(Profile.LOCAL);
+        return switch (protection) {
+            case NONE -> builder;
+            case KEY -> builder.encryptionKey("AAECAwQFBgcICQoLDA0ODw==");
+            case VERIFIED ->
+                builder.credentials(AUTHORITY.issue(name).credentials()).certifiedNames(CertifiedNames.VERIFIED);
+            case QUIC ->
+                builder.credentials(AUTHORITY.issue(name).credentials()).quic(true);
+        };
+    }
+
+    private GossipNode start(GossipBuilder builder) {
+        GossipNode node = builder.start();
+        open.add(node);
+        return node;
+    }
+
+    private static String address(GossipNode node) {
+        return "127.0.0.1:" + node.localAddress().getPort();
+    }
+}
