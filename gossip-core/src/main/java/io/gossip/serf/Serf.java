@@ -108,8 +108,9 @@ public final class Serf implements AutoCloseable {
         }
 
         private void replaceTags(Map<String, String> next, Promises.Promise<Void> promise) {
-            node.setTags(Tags.encode(next), () -> promise.complete(null));
-            tags = next;
+            Map<String, String> fitting = ReportTags.dropIfTooLarge(next);
+            node.setTags(Tags.encode(fitting), () -> promise.complete(null));
+            tags = fitting;
         }
 
         private void changeTags(Map<String, String> changed, Set<String> removed, Promises.Promise<Void> promise) {

@@ -22,6 +22,20 @@ class SerfTagsTest {
     }
 
     @Test
+    void reportsGiveWayToOtherTags() {
+        Map<String, String> reports = Map.of("gossip-unhealthy", "true", "gossip-failing.admin", "true");
+        Serf a = cluster.start("a", 1, settings -> settings.tags(reports));
+        a.changeTags(Map.of("gossip-hinted-only", "true"), Set.of());
+        a.changeTags(Map.of("long", "x".repeat(600)), Set.of());
+        cluster.time.runUntilIdle();
+        assertThat(a.self().tags()).hasSize(3).containsAllEntriesOf(reports);
+
+        a.changeTags(Map.of("long", "x".repeat(470)), Set.of());
+        cluster.time.runUntilIdle();
+        assertThat(a.self().tags()).containsOnlyKeys("gossip-hinted-only", "long");
+    }
+
+    @Test
     void aChangeThatDoesNotFitChangesNothing() {
         Serf a = cluster.start("a", 1, settings -> settings.tags(Map.of("zone", "x")));
         var refused = a.changeTags(Map.of("long", "x".repeat(600)), Set.of("zone"));
