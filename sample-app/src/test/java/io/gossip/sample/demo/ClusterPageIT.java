@@ -28,6 +28,7 @@ import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.boot.ssl.SslBundle;
 import org.springframework.boot.ssl.SslBundleRegistry;
 import org.springframework.boot.ssl.SslStoreBundle;
+import org.springframework.cloud.client.loadbalancer.LoadBalancerClient;
 import org.springframework.context.ApplicationContextInitializer;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.support.GenericApplicationContext;
@@ -70,6 +71,43 @@ class ClusterPageIT {
                     .as("names of other nodes stay text")
                     .contains("&lt;img src=x onerror=")
                     .doesNotContain("<img");
+        }
+    }
+
+    @Test
+    @Tag("slow")
+    void pageShowsWhichInstanceCallsAvoidAndWhy(@TempDir Path directory) throws Exception {
+        Optional<Chromium> browser = Chromium.find();
+        assumeTrue(browser.isPresent(), "no Chromium on the path, so the page cannot be tested");
+        try (GossipNode well = member("well", Map.of("service", "orders", "port", "8081"));
+                GossipNode unwell = member(
+                        "unwell",
+                        Map.of("service", "orders", "port", "8082", "gossip-unhealthy", "true"),
+                        well.advertisedAddress().toString());
+                ConfigurableApplicationContext application = new SpringApplicationBuilder(InventoryApplication.class)
+                        .web(WebApplicationType.SERVLET)
+                        .profiles("inventory")
+                        .run(
+                                "--server.address=127.0.0.1",
+                                "--management.endpoints.web.exposure.include=gossippage",
+                                "--gossip.bind-address=127.0.0.1",
+                                "--gossip.bind-port=0",
+                                "--gossip.seeds=" + unwell.advertisedAddress())) {
+            GossipNode node = application.getBean(GossipNode.class);
+            await().until(() -> node.catalog().instances("orders").size() == 2);
+            assertThat(application
+                            .getBean(LoadBalancerClient.class)
+                            .choose("orders")
+                            .getPort())
+                    .isEqualTo(8081);
+
+            String port = application.getEnvironment().getProperty("local.server.port");
+            assertThat(browser.orElseThrow()
+                            .domAfter(1_000, "http://127.0.0.1:" + port + "/actuator/gossippage", directory))
+                    .contains("Calls avoid the instance 127.0.0.1:8082 of orders: its health check fails")
+                    .containsPattern("This began \\d+ s ago")
+                    .contains("Look at its endpoint health.")
+                    .doesNotContain("Calls avoid the instance 127.0.0.1:8081");
         }
     }
 

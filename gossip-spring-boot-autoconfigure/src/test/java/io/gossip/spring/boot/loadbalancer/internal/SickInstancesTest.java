@@ -220,10 +220,12 @@ class SickInstancesTest {
             traffic.workers = 10_000;
             kind.accept(traffic);
 
-            List<Call> calls = traffic.callers(1, 50).run(200);
+            // Until the order of turns first changes, a strict pattern may give one instance all the bad calls.
+            traffic.callers(1, 50).run(15);
+            List<Call> calls = traffic.run(200);
 
             for (int instance = 0; instance < instances; instance++) {
-                assertThat(reaching(instance, calls)).isCloseTo(10_000L / instances, withinPercentage(8));
+                assertThat(reaching(instance, calls)).isCloseTo(10_000L / instances, withinPercentage(1));
             }
         });
     }

@@ -99,6 +99,20 @@ class UnwellInstancesTest {
     }
 
     @Test
+    void oneErrorConfirmsAReportUnlessMostInstancesReportErrors() {
+        Map<String, String> reporting = Map.of(SelfReport.FAILING, "true");
+        Balancer one = plain(instance(1, reporting), instance(2), instance(3));
+        Balancer most = plain(instance(1, reporting), instance(2, reporting), instance(3));
+        shares(one, 30);
+        shares(most, 30);
+
+        failing = 1;
+
+        assertThat(shares(one, 30)).containsEntry(1, 1L);
+        assertThat(shares(most, 30)).containsEntry(1, 5L);
+    }
+
+    @Test
     void forgetsASickInstanceThatHasLeft() {
         Balancer balancer = plain(instance(1), instance(2), instance(3));
         failing = 2;
