@@ -47,8 +47,8 @@ final class AgentDefaults implements ApplicationListener<ApplicationEnvironmentP
         AgentProperties.requireNode(gossip);
         Map<String, Object> defaults = new HashMap<>(GENERAL);
         // A machine may run many sidecars and writers of files, which cannot all have the same port.
-        if ((agent.check() != null || agent.file() != null)
-                && AgentProperties.text(binder, "server.port").isEmpty()) {
+        String port = AgentProperties.text(binder, "server.port");
+        if (port.equals("-1") || (port.isEmpty() && (agent.check() != null || agent.file() != null))) {
             defaults.put("spring.main.web-application-type", "none");
         }
         if (agent.check() != null) {

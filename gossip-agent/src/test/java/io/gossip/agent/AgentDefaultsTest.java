@@ -28,6 +28,11 @@ class AgentDefaultsTest {
         assertThat(defaults(SIDECAR + "tcp://localhost:1 server.port=7981")).doesNotContainKey(WEB);
     }
 
+    @Test
+    void thePortMinusOneSwitchesTheWebServerOff() {
+        assertThat(defaults("server.port=-1")).containsEntry(WEB, "none");
+    }
+
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             http://localhost:8000/health                            |          | 8000 | false
