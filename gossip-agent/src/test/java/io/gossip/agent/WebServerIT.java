@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.gossip.GossipNode;
+import io.gossip.discovery.internal.ProxiedInstance;
+import io.gossip.discovery.internal.ProxiedInstances;
 import java.net.InetAddress;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -12,6 +14,7 @@ import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.actuate.endpoint.OperationType;
@@ -19,6 +22,7 @@ import org.springframework.boot.actuate.endpoint.web.WebEndpointsSupplier;
 import org.springframework.boot.tomcat.TomcatWebServer;
 import org.springframework.boot.web.server.context.WebServerApplicationContext;
 import org.springframework.context.ConfigurableApplicationContext;
+import tools.jackson.databind.json.JsonMapper;
 
 class WebServerIT {
 
@@ -56,6 +60,28 @@ class WebServerIT {
             assertThat(targets.body()).startsWith("[{\"labels\":{").contains("\"service\":\"gossip-agent\"");
             assertThat(get(agent, "/actuator/gossiptargets?service=other").body())
                     .isEqualTo("[]");
+        }
+    }
+
+    @Test
+    void theInstancesOfEurekaClientsAreTargetsUntilTheyCancel() throws Exception {
+        try (ConfigurableApplicationContext agent = start()) {
+            ProxiedInstances clients =
+                    new ProxiedInstances(agent.getBean(GossipNode.class).serf());
+            for (Map.Entry<String, List<String>> step : List.of(
+                    Map.entry("UP", List.of("up")),
+                    Map.entry("DOWN", List.of("unready")),
+                    Map.entry("UP", List.of("up")),
+                    Map.entry("CANCELLED", List.<String>of()))) {
+                clients.offer(List.of(new ProxiedInstance(
+                        "legacy", "a", "web3", "", 8080, false, step.getKey(), 1, Map.of(), Map.of())));
+
+                await().untilAsserted(() -> assertThat(JsonMapper.shared()
+                                .readTree(get(agent, "/actuator/gossiptargets?service=legacy")
+                                        .body())
+                                .findValuesAsString("__meta_gossip_state"))
+                        .isEqualTo(step.getValue()));
+            }
         }
     }
 

@@ -1,6 +1,7 @@
 package io.gossip.spring.boot.actuate;
 
 import io.gossip.GossipNode;
+import io.gossip.discovery.internal.ProxiedInstances;
 import io.gossip.runtime.Subscription;
 import io.gossip.serf.Serf;
 import io.gossip.spring.boot.GossipAutoConfiguration;
@@ -78,7 +79,8 @@ public final class GossipEndpointAutoConfiguration {
     @Conditional(OnClusterVisibleCondition.Targets.class)
     GossipTargetsEndpoint gossipTargetsEndpoint(GossipNode node) {
         Serf serf = node.serf();
-        MonitoredInstances instances = new MonitoredInstances(node.catalog()::current, serf::member, System::nanoTime);
+        MonitoredInstances instances = new MonitoredInstances(
+                node.catalog()::current, serf::member, new ProxiedInstances(serf)::all, System::nanoTime);
         Subscription unused = serf.onMembersChanged(instances::update);
         instances.update();
         return new GossipTargetsEndpoint(instances);

@@ -3,6 +3,7 @@ package io.gossip.spring.boot.actuate;
 import io.gossip.discovery.Catalog;
 import io.gossip.discovery.ServiceInstance;
 import io.gossip.discovery.ServiceTags;
+import io.gossip.discovery.internal.ProxiedInstance;
 import io.gossip.serf.Member;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -27,6 +28,11 @@ final class MonitoredInstances {
     /** Longer than alerts usually wait before they fire. */
     static final Duration KEPT_FOR = Duration.ofMinutes(30);
 
+    /** Statuses that an agent gives the instances of Eureka clients. */
+    private static final String CANCELLED = "CANCELLED";
+
+    private static final String EXPIRED = "EXPIRED";
+
     enum State {
         UP,
         SUSPECTED,
@@ -41,27 +47,65 @@ final class MonitoredInstances {
 
     private final Supplier<Catalog> catalog;
     private final Function<String, Optional<Member>> members;
+    private final Supplier<List<ProxiedInstance>> proxied;
     private final LongSupplier nanoTime;
 
     private Catalog offered = Catalog.EMPTY;
     private List<Missing> missing = List.of();
 
-    MonitoredInstances(Supplier<Catalog> catalog, Function<String, Optional<Member>> members, LongSupplier nanoTime) {
+    MonitoredInstances(
+            Supplier<Catalog> catalog,
+            Function<String, Optional<Member>> members,
+            Supplier<List<ProxiedInstance>> proxied,
+            LongSupplier nanoTime) {
         this.catalog = catalog;
         this.members = members;
+        this.proxied = proxied;
         this.nanoTime = nanoTime;
     }
 
     /** Sorted by service and id. */
     synchronized List<Monitored> current() {
         update();
-        return Stream.concat(
-                        instances(offered).map(up -> new Monitored(up, up.suspected() ? State.SUSPECTED : State.UP)),
-                        missing.stream().map(gone -> new Monitored(gone.instance, gone.state)))
-                .sorted(Comparator.comparing(
-                        Monitored::instance,
-                        Comparator.comparing(ServiceInstance::service).thenComparing(ServiceInstance::instanceId)))
-                .toList();
+        List<Monitored> all = new ArrayList<>();
+        instances(offered).forEach(up -> all.add(new Monitored(up, up.suspected() ? State.SUSPECTED : State.UP)));
+        missing.forEach(gone -> all.add(new Monitored(gone.instance, gone.state)));
+        Set<List<Object>> taken = new HashSet<>();
+        all.forEach(listed -> taken.add(address(listed.instance)));
+        unwellEurekaClients()
+                .filter(client -> !taken.contains(List.<Object>of(client.ip(), client.port())))
+                .map(MonitoredInstances::monitored)
+                .forEach(client -> {
+                    if (taken.add(address(client.instance))) {
+                        all.add(client);
+                    }
+                });
+        all.sort(Comparator.comparing(
+                Monitored::instance,
+                Comparator.comparing(ServiceInstance::service).thenComparing(ServiceInstance::instanceId)));
+        return all;
+    }
+
+    /** The agents keep these, so nothing has to be remembered. Those that still renew their lease come first. */
+    private Stream<ProxiedInstance> unwellEurekaClients() {
+        return proxied.get().stream()
+                .filter(client -> client.port() != 0
+                        && !client.status().equals(ProxiedInstance.UP)
+                        && !client.status().equals(CANCELLED))
+                .sorted(Comparator.comparing(client -> client.status().equals(EXPIRED)));
+    }
+
+    private static Monitored monitored(ProxiedInstance client) {
+        return new Monitored(
+                new ServiceInstance(
+                        client.id(),
+                        client.service(),
+                        client.host(),
+                        client.port(),
+                        client.secure(),
+                        client.metadata(),
+                        ""),
+                client.status().equals(EXPIRED) ? State.FAILED : State.UNREADY);
     }
 
     /** To be called whenever the members change. */

@@ -3,6 +3,7 @@ package io.gossip.spring.boot.actuate;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.discovery.ServiceCatalog;
+import io.gossip.discovery.internal.ProxiedInstance;
 import io.gossip.serf.Member;
 import io.gossip.serf.MemberStatus;
 import io.gossip.spring.boot.Members;
@@ -25,9 +26,10 @@ class GossipTargetsEndpointTest {
 
     private final Map<String, Member> members = new TreeMap<>();
     private final ServiceCatalog catalog = new ServiceCatalog(() -> List.copyOf(members.values()));
+    private List<ProxiedInstance> proxied = List.of();
     private long nanos;
-    private final MonitoredInstances instances =
-            new MonitoredInstances(catalog::current, name -> Optional.ofNullable(members.get(name)), () -> nanos);
+    private final MonitoredInstances instances = new MonitoredInstances(
+            catalog::current, name -> Optional.ofNullable(members.get(name)), () -> proxied, () -> nanos);
     private final GossipTargetsEndpoint endpoint = new GossipTargetsEndpoint(instances);
 
     @Test
@@ -169,6 +171,29 @@ class GossipTargetsEndpointTest {
         alive(name, tags);
 
         assertThat(states()).containsExactly("up");
+    }
+
+    @Test
+    void eurekaClientsStayUnlessTheyHaveCancelledOrHaveNoPort() {
+        proxied = List.of(
+                client("a", 1, "DOWN"),
+                client("b", 2, "EXPIRED"),
+                client("c", 3, "CANCELLED"),
+                client("d", 0, "STARTING"));
+
+        assertThat(states()).containsExactly("unready", "failed");
+    }
+
+    @Test
+    void aEurekaClientWhoseLeaseHasEndedGivesWayToAnyOtherInstanceAtItsAddress() {
+        alive("a", BILLING);
+        proxied = List.of(client("b", 8080, "EXPIRED"), client("c", 1, "EXPIRED"), client("d", 1, "STARTING"));
+
+        assertThat(groups(null).findValuesAsString("__meta_gossip_instance")).containsExactly("a", "d");
+    }
+
+    private static ProxiedInstance client(String id, int port, String status) {
+        return new ProxiedInstance("legacy", id, "web3", "10.0.0.1", port, false, status, 1, Map.of(), Map.of());
     }
 
     private void alive(String name, String tags) {
