@@ -1,0 +1,60 @@
+package io.gossip.agent.eureka;
+
+import io.gossip.runtime.ConfigurationException;
+import io.gossip.runtime.Settings;
+import java.net.InetAddress;
+import java.time.Duration;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.springframework.boot.context.properties.ConfigurationProperties;
+import org.springframework.boot.context.properties.bind.DefaultValue;
+
+/**
+ * Settings of the agent as a Eureka server.
+ *
+ * @param enabled Whether the agent stands in for a Eureka server.
+ * @param port Port for Eureka clients.
+ * @param address Address to listen on. By default loopback, or all addresses if there is a password.
+ * @param password Password that clients send, with any user name.
+ * @param servers URLs of the Eureka servers that are being replaced.
+ * @param warmUp How long an agent that finds no other one collects registrations before it answers fetches.
+ */
+@ConfigurationProperties(prefix = EurekaProperties.PREFIX, ignoreUnknownFields = false)
+record EurekaProperties(
+        boolean enabled,
+        @DefaultValue("8761") int port,
+        @Nullable InetAddress address,
+        @Nullable String password,
+        @DefaultValue List<String> servers,
+        @DefaultValue("40s") Duration warmUp) {
+
+    static final String PREFIX = "gossip.agent.eureka";
+
+    /** Not done by the constructor, because Spring Boot prints the value that it was binding last. */
+    void check() {
+        Settings.between(PREFIX + ".port", port, 0, 65_535);
+        Settings.notNegative(PREFIX + ".warm-up", warmUp, Duration.ofHours(1));
+        if (password != null && password.isBlank()) {
+            throw new ConfigurationException(PREFIX + ".password", "empty", "a password, or not set");
+        }
+        if (password == null && address != null && !address.isLoopbackAddress()) {
+            throw new ConfigurationException(
+                    PREFIX + ".address",
+                    address.getHostAddress(),
+                    "a loopback address unless " + PREFIX + ".password is set, since clients register without the"
+                            + " cluster's key");
+        }
+    }
+
+    /** Null stands for all addresses. */
+    @Nullable
+    InetAddress listenAddress() {
+        return address == null && password == null ? InetAddress.getLoopbackAddress() : address;
+    }
+
+    /** Leaves out the password, and the URLs, which may contain one. */
+    @Override
+    public String toString() {
+        return "EurekaProperties[port=" + port + "]";
+    }
+}

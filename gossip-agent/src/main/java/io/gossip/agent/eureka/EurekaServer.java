@@ -1,0 +1,104 @@
+package io.gossip.agent.eureka;
+
+import io.gossip.GossipNode;
+import io.gossip.runtime.DaemonThreadFactory;
+import java.time.InstantSource;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import org.apache.tomcat.util.buf.EncodedSolidusHandling;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
+import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.boot.tomcat.servlet.TomcatServletWebServerFactory;
+import org.springframework.boot.web.server.WebServer;
+import org.springframework.context.SmartLifecycle;
+import org.springframework.stereotype.Component;
+
+/**
+ * Runs the stand-in while the node runs. It has a web server of its own, so that the agent's other port stays
+ * read-only.
+ */
+@Component
+@ConditionalOnBooleanProperty(EurekaProperties.PREFIX + ".enabled")
+@EnableConfigurationProperties(EurekaProperties.class)
+final class EurekaServer implements SmartLifecycle {
+
+    private static final Logger log = LoggerFactory.getLogger(EurekaServer.class);
+
+    private record Running(WebServer web, ScheduledExecutorService ticks, OldServers oldServers) {}
+
+    private final GossipNode node;
+    private final EurekaProperties properties;
+    private final Complaints complaints = new Complaints(log);
+    private volatile @Nullable Running running;
+
+    EurekaServer(GossipNode node, EurekaProperties properties) {
+        properties.check();
+        this.node = node;
+        this.properties = properties;
+    }
+
+    @Override
+    public void start() {
+        OldServers oldServers = new OldServers(properties.servers());
+        StandIn standIn = new StandIn(node, oldServers, properties.warmUp(), System::nanoTime, InstantSource.system());
+        EurekaServlet servlet =
+                new EurekaServlet(standIn.leases(), oldServers, standIn::listing, properties.password());
+
+        TomcatServletWebServerFactory factory = new TomcatServletWebServerFactory(properties.port());
+        factory.setAddress(properties.listenAddress());
+        factory.addConnectorCustomizers(
+                connector -> connector.setEncodedSolidusHandling(EncodedSolidusHandling.PASS_THROUGH.getValue()));
+        WebServer web = factory.getWebServer(
+                context -> context.addServlet("eureka", servlet).addMapping("/"));
+        web.start();
+        log.info(
+                "Standing in for a Eureka server on port {} of {}. Fetches get the status 503 until another agent has been heard, for at most {} s",
+                web.getPort(),
+                properties.listenAddress() == null
+                        ? "all addresses"
+                        : properties.listenAddress().getHostAddress(),
+                properties.warmUp().toSeconds());
+
+        oldServers.start();
+        ScheduledExecutorService ticks =
+                Executors.newSingleThreadScheduledExecutor(new DaemonThreadFactory("gossip-eureka"));
+        var unused =
+                ticks.scheduleWithFixedDelay(() -> tick(standIn), 0, StandIn.TICK.toMillis(), TimeUnit.MILLISECONDS);
+        running = new Running(web, ticks, oldServers);
+    }
+
+    /** An exception would end the ticks for good. */
+    private void tick(StandIn standIn) {
+        try {
+            standIn.tick();
+        } catch (RuntimeException e) {
+            complaints.warn("tick", "Cannot update the registry: " + e);
+        }
+    }
+
+    @Override
+    public void stop() {
+        Running now = running;
+        running = null;
+        if (now != null) {
+            now.web.stop();
+            now.web.destroy();
+            now.ticks.shutdown();
+            now.oldServers.close();
+        }
+    }
+
+    @Override
+    public boolean isRunning() {
+        return running != null;
+    }
+
+    int port() {
+        Running now = running;
+        return now == null ? -1 : now.web.getPort();
+    }
+}

@@ -1,0 +1,225 @@
+package io.gossip.agent.eureka;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.gossip.agent.eureka.Instance.Status;
+import io.gossip.runtime.Printable;
+import jakarta.servlet.http.HttpServlet;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.servlet.http.HttpServletResponse;
+import java.io.IOException;
+import java.security.MessageDigest;
+import java.util.Arrays;
+import java.util.Base64;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.StringJoiner;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
+import org.springframework.http.HttpHeaders;
+import org.springframework.http.HttpStatus;
+import org.springframework.web.util.UriUtils;
+
+/** Eureka's HTTP protocol, under {@code /eureka/} and {@code /eureka/v2/}. */
+final class EurekaServlet extends HttpServlet {
+
+    static final int MAX_REQUEST_BYTES = 64_000;
+
+    private final Leases leases;
+    private final OldServers oldServers;
+    private final Supplier<Optional<Listing>> listing;
+    private final @Nullable String password;
+    private final Complaints complaints = new Complaints(LoggerFactory.getLogger(EurekaServlet.class));
+
+    /** @param listing empty while instances may be missing */
+    EurekaServlet(
+            Leases leases, OldServers oldServers, Supplier<Optional<Listing>> listing, @Nullable String password) {
+        this.leases = leases;
+        this.oldServers = oldServers;
+        this.listing = listing;
+        this.password = password;
+    }
+
+    /** The statuses 404 and 503 have no body, because Spring's clients would try to read it. */
+    @Override
+    protected void service(HttpServletRequest request, HttpServletResponse response) throws IOException {
+        response.setHeader("X-Content-Type-Options", "nosniff");
+        try {
+            if (password != null && !hasPassword(request, password)) {
+                response.setHeader(HttpHeaders.WWW_AUTHENTICATE, "Basic realm=\"Eureka\"");
+                throw new Refusal(HttpStatus.UNAUTHORIZED, "The password is missing or wrong");
+            }
+            List<String> path = path(request);
+            HttpStatus status =
+                    request.getMethod().equals("GET") ? read(path, request, response) : write(path, request);
+            response.setStatus(status.value());
+        } catch (Refusal refusal) {
+            complaints.warn(
+                    refusal.status().name(),
+                    "Refused " + Printable.of(request.getMethod() + " " + request.getRequestURI()) + " from "
+                            + request.getRemoteAddr() + ": " + refusal.getMessage());
+            response.setStatus(refusal.status().value());
+            response.setContentType("text/plain;charset=UTF-8");
+            response.getOutputStream().write((refusal.getMessage() + "\n").getBytes(UTF_8));
+        }
+    }
+
+    private static boolean hasPassword(HttpServletRequest request, String password) {
+        String[] header = header(request, HttpHeaders.AUTHORIZATION).split(" +", 2);
+        try {
+            String user = new String(Base64.getDecoder().decode(header[header.length - 1]), UTF_8);
+            byte[] given = user.substring(user.indexOf(':') + 1).getBytes(UTF_8);
+            return header[0].equalsIgnoreCase("Basic") && MessageDigest.isEqual(given, password.getBytes(UTF_8));
+        } catch (IllegalArgumentException notBase64) {
+            return false;
+        }
+    }
+
+    private static String header(HttpServletRequest request, String name) {
+        return String.join(",", Collections.list(request.getHeaders(name)));
+    }
+
+    /** Splits before it decodes, since an id may contain a slash. Empty for a path outside the protocol. */
+    private static List<String> path(HttpServletRequest request) {
+        List<String> path;
+        try {
+            path = Arrays.stream(request.getRequestURI().split("/", -1))
+                    .filter(segment -> !segment.isEmpty())
+                    .map(segment -> UriUtils.decode(segment, UTF_8))
+                    .toList();
+        } catch (IllegalArgumentException e) {
+            throw Refusal.invalid("The path has an invalid escape");
+        }
+        return path.size() < 2 || !path.get(0).equals("eureka")
+                ? List.of()
+                : path.subList(path.get(1).equals("v2") ? 2 : 1, path.size());
+    }
+
+    /** The path with a star for each name or id. */
+    private static String pattern(List<String> path) {
+        StringBuilder pattern = new StringBuilder();
+        for (int i = 0; i < path.size(); i++) {
+            pattern.append('/').append(i == 1 || i == 2 ? "*" : path.get(i).replace('/', '_'));
+        }
+        return pattern.toString();
+    }
+
+    private HttpStatus read(List<String> path, HttpServletRequest request, HttpServletResponse response)
+            throws IOException {
+        Listing now = listing.get().orElse(null);
+        if (now == null) {
+            return HttpStatus.SERVICE_UNAVAILABLE; // clients keep what they have, and try their next URL
+        }
+        Optional<Answer> answer = switch (pattern(path)) {
+            case "/apps" -> Optional.of(now.all());
+            case "/apps/*" -> path.get(1).equals("delta") ? Optional.of(now.delta()) : now.application(path.get(1));
+            case "/apps/*/*" -> now.instance(key(path)::equals);
+            case "/instances/*" -> now.instance(key -> key.id().equals(path.get(1)));
+            case "/vips/*" -> Optional.of(now.named(Instance.VIP, path.get(1)));
+            case "/svips/*" -> Optional.of(now.named(Instance.SECURE_VIP, path.get(1)));
+            default -> Optional.empty();
+        };
+        if (answer.isEmpty()) {
+            return HttpStatus.NOT_FOUND;
+        }
+        Format format = header(request, HttpHeaders.ACCEPT).contains("json") ? Format.JSON : Format.XML;
+        boolean gzip = header(request, HttpHeaders.ACCEPT_ENCODING).contains("gzip");
+        byte[] body = answer.get().bytes(format, gzip);
+        if (gzip) {
+            response.setHeader(HttpHeaders.CONTENT_ENCODING, "gzip");
+        }
+        response.setContentType(format.mediaType);
+        response.setContentLength(body.length);
+        response.getOutputStream().write(body);
+        return HttpStatus.OK;
+    }
+
+    private HttpStatus write(List<String> path, HttpServletRequest request) throws IOException {
+        return switch (request.getMethod() + " " + pattern(path)) {
+            case "POST /apps/*" -> register(path.get(1), request);
+            case "PUT /apps/*/*" -> renew(key(path), request);
+            case "DELETE /apps/*/*" -> {
+                oldServers.repeat("DELETE", key(path), "");
+                yield found(leases.cancel(key(path)));
+            }
+            case "PUT /apps/*/*/status" -> {
+                Status status = status(request);
+                yield change(path, request, Map.of("value", status.name()), known -> known.withStatus(status, status));
+            }
+            case "DELETE /apps/*/*/status" -> {
+                Status status = request.getParameter("value") == null ? Status.UNKNOWN : status(request);
+                yield change(
+                        path,
+                        request,
+                        Map.of("value", status.name()),
+                        known -> known.withStatus(status, Status.UNKNOWN));
+            }
+            case "PUT /apps/*/*/metadata" -> {
+                Map<String, String> metadata = new HashMap<>();
+                request.getParameterMap().forEach((name, values) -> metadata.put(name, values[0]));
+                yield change(path, request, metadata, known -> known.withMetadata(metadata));
+            }
+            default -> HttpStatus.NOT_FOUND;
+        };
+    }
+
+    private HttpStatus register(String app, HttpServletRequest request) throws IOException {
+        // A page in a browser can send other types to loopback without asking.
+        if (!header(request, HttpHeaders.CONTENT_TYPE).toLowerCase(Locale.ROOT).startsWith(Format.JSON.mediaType)) {
+            throw new Refusal(HttpStatus.UNSUPPORTED_MEDIA_TYPE, "A registration must be " + Format.JSON.mediaType);
+        }
+        byte[] body = request.getInputStream().readNBytes(MAX_REQUEST_BYTES + 1);
+        if (body.length > MAX_REQUEST_BYTES) {
+            throw new Refusal(HttpStatus.CONTENT_TOO_LARGE, "A request may have " + MAX_REQUEST_BYTES + " bytes");
+        }
+        Instance instance = InstanceReader.read(InstanceReader.parse(body).path("instance"));
+        if (!instance.key().equals(new Key(app, instance.key().id()))) {
+            throw Refusal.invalid("app must be the name in the path");
+        }
+        oldServers.register(leases.register(instance));
+        return HttpStatus.NO_CONTENT;
+    }
+
+    private HttpStatus renew(Key key, HttpServletRequest request) {
+        String field = "lastDirtyTimestamp";
+        long dirty = InstanceReader.number(Objects.toString(request.getParameter(field), ""), field, Long.MAX_VALUE);
+        Optional<Instance> renewed = leases.renew(key, dirty);
+        renewed.ifPresent(oldServers::renew);
+        return found(renewed.isPresent());
+    }
+
+    private HttpStatus change(
+            List<String> path,
+            HttpServletRequest request,
+            Map<String, String> parameters,
+            UnaryOperator<Instance> change) {
+        boolean known = leases.change(key(path), change);
+        if (known) {
+            StringJoiner rest = new StringJoiner("&", "/" + path.get(3) + "?", "");
+            parameters.forEach(
+                    (name, value) -> rest.add(UriUtils.encode(name, UTF_8) + "=" + UriUtils.encode(value, UTF_8)));
+            oldServers.repeat(request.getMethod(), key(path), rest.toString());
+        }
+        return found(known);
+    }
+
+    private static Status status(HttpServletRequest request) {
+        return InstanceReader.status(String.valueOf(request.getParameter("value")))
+                .orElseThrow(() -> Refusal.invalid("value must be one of " + List.of(Status.values())));
+    }
+
+    private static Key key(List<String> path) {
+        return new Key(path.get(1), path.get(2));
+    }
+
+    private static HttpStatus found(boolean found) {
+        return found ? HttpStatus.OK : HttpStatus.NOT_FOUND;
+    }
+}

@@ -1,0 +1,268 @@
+package io.gossip.agent.eureka;
+
+import io.gossip.agent.eureka.Instance.Status;
+import io.gossip.agent.eureka.Lease.State;
+import io.gossip.discovery.internal.ProxiedInstance;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.Comparator;
+import java.util.IntSummaryStatistics;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.springframework.http.HttpStatus;
+
+/**
+ * The registrations at all agents. Thread-safe.
+ *
+ * <p>A client renews at one agent, the holder of its lease. Renewals are not passed on. Instead, the other agents keep
+ * their copy for as long as the holder is alive and lists it, and for one more lease after that, in which the client
+ * turns to one of them. A copy keeps no other copy alive. Leases that have ended are listed for a while, so that they
+ * replace all copies.
+ */
+final class Leases {
+
+    // Below what a member may offer, which leaves room for leases that have ended and for the names of other holders.
+    static final int MAX_INSTANCES = 4_000;
+    static final int MAX_INSTANCE_BYTES = 16_000;
+    static final int MAX_BYTES = 5_000_000;
+
+    static final Duration ENDED_STAY_FOR = Duration.ofMinutes(15);
+
+    /** A longer time between two calls of {@link #expire} means that this process stood still. */
+    private static final Duration PAUSE = Duration.ofSeconds(5);
+
+    /** Lets a full registry accept a longer status or holder. */
+    private static final int TOLERATED_GROWTH = 256;
+
+    /** @param since when the client or the holder last confirmed the lease, or when it ended */
+    private record Entry(Lease lease, ProxiedInstance proxied, int bytes, long since) {}
+
+    /**
+     * The leases at one moment.
+     *
+     * @param instances of those that last
+     * @param offer those that last, then those that have ended, the latest first
+     */
+    record Snapshot(List<Instance> instances, List<ProxiedInstance> offer) {}
+
+    private final Supplier<String> self;
+    private final Consumer<ProxiedInstance> permission;
+    private final LongSupplier nanoTime;
+    private final InstantSource clock;
+    private final Map<Key, Entry> entries = new TreeMap<>();
+    private @Nullable Snapshot snapshot;
+    private long lastCheck;
+    private long awakeSince;
+
+    /** @param permission throws an {@link IllegalArgumentException} if this agent may not offer the instance */
+    Leases(Supplier<String> self, Consumer<ProxiedInstance> permission, LongSupplier nanoTime, InstantSource clock) {
+        this.self = self;
+        this.permission = permission;
+        this.nanoTime = nanoTime;
+        this.clock = clock;
+        this.lastCheck = nanoTime.getAsLong();
+        this.awakeSince = lastCheck;
+    }
+
+    /** The same object until a lease changes. */
+    synchronized Snapshot snapshot() {
+        if (snapshot == null) {
+            List<Entry> lasting = entries.values().stream()
+                    .filter(entry -> entry.lease.lasts())
+                    .toList();
+            snapshot = new Snapshot(
+                    lasting.stream().map(entry -> entry.lease.instance()).toList(),
+                    Stream.concat(lasting.stream(), ended().stream())
+                            .map(Entry::proxied)
+                            .toList());
+        }
+        return snapshot;
+    }
+
+    private List<Entry> ended() {
+        return entries.values().stream()
+                .filter(entry -> !entry.lease.lasts())
+                .sorted(Comparator.comparingLong(entry -> lastCheck - entry.since))
+                .toList();
+    }
+
+    synchronized Optional<Lease> find(Key key) {
+        return Optional.ofNullable(entries.get(key)).map(Entry::lease).filter(Lease::lasts);
+    }
+
+    /** Whether an instance that has registered elsewhere has come to an agent since. */
+    synchronized boolean hasReplaced(Instance instance) {
+        Entry entry = entries.get(instance.key());
+        return entry != null && (entry.lease.lasts() || entry.lease.instance().dirty() >= instance.dirty());
+    }
+
+    /**
+     * As in Eureka, an override outlasts a registration, but does not hide that the client is starting or down.
+     *
+     * @return the instance as it is listed now
+     */
+    synchronized Instance register(Instance instance) {
+        Instance known = find(instance.key()).map(Lease::instance).orElse(instance);
+        if (instance.dirty() != 0 && instance.dirty() < known.dirty()) {
+            return hold(known); // overtaken by a later registration
+        }
+        Status override = known.override() != Status.UNKNOWN ? known.override() : instance.override();
+        boolean running = instance.status() == Status.UP || instance.status() == Status.OUT_OF_SERVICE;
+        return hold(admit(
+                instance.withStatus(running && override != Status.UNKNOWN ? override : instance.status(), override)));
+    }
+
+    /** Returns nothing if the client has to register again. */
+    synchronized Optional<Instance> renew(Key key, long dirty) {
+        return find(key)
+                .map(lease -> hold(lease.instance()))
+                .filter(known -> dirty <= known.dirty() && known.status() != Status.UNKNOWN);
+    }
+
+    /** Makes an operator's change, which leaves the lease with its holder. Returns false if there is no lease. */
+    synchronized boolean change(Key key, UnaryOperator<Instance> change) {
+        Optional<Lease> known = find(key);
+        known.ifPresent(lease -> putNext(admit(change.apply(lease.instance())), lease.holder(), State.LASTING));
+        return known.isPresent();
+    }
+
+    /** Returns false if there is no lease. */
+    synchronized boolean cancel(Key key) {
+        Optional<Lease> known = find(key);
+        known.ifPresent(lease -> putNext(lease.instance(), self.get(), State.CANCELLED));
+        return known.isPresent();
+    }
+
+    /**
+     * Takes over what the other agents know.
+     *
+     * @param others the leases of each agent that is alive, by its name
+     */
+    synchronized void merge(Map<String, List<Lease>> others) {
+        // The end of an unknown lease is not taken over, or agents would pass it back and forth for ever. So ends come
+        // last.
+        others.forEach(
+                (agent, leases) -> leases.stream().filter(Lease::lasts).forEach(lease -> mergeLasting(agent, lease)));
+        others.forEach((agent, leases) ->
+                leases.stream().filter(lease -> !lease.lasts()).forEach(this::mergeEnded));
+    }
+
+    private void mergeLasting(String agent, Lease theirs) {
+        Entry mine = entries.get(theirs.key());
+        if (mine == null || theirs.replaces(mine.lease)) {
+            put(theirs);
+        } else if (mine.lease.lasts()
+                && mine.lease.holder().equals(agent)
+                && theirs.holder().equals(agent)) {
+            confirm(mine);
+        }
+    }
+
+    private void mergeEnded(Lease theirs) {
+        Entry mine = entries.get(theirs.key());
+        if (mine == null || !theirs.replaces(mine.lease)) {
+            return;
+        }
+        // An agent that was cut off from this one has let its copy expire, while the client was renewing here.
+        boolean mistaken = theirs.state() == State.EXPIRED
+                && mine.lease.lasts()
+                && mine.lease.holder().equals(self.get())
+                && !isOver(mine.lease, mine.since);
+        put(mistaken ? new Lease(mine.lease.instance(), theirs.version() + 1, self.get(), State.LASTING) : theirs);
+    }
+
+    /** Ends the leases that are over; must be called at least once a second. */
+    synchronized void expire() {
+        long now = nanoTime.getAsLong();
+        if (now - lastCheck > PAUSE.toNanos()) {
+            awakeSince = now; // clients could not renew meanwhile
+        }
+        lastCheck = now;
+        for (Entry entry : List.copyOf(entries.values())) {
+            Lease lease = entry.lease;
+            if (lease.lasts() && isOver(lease, entry.since) && isOver(lease, awakeSince)) {
+                put(new Lease(lease.instance(), lease.version(), lease.holder(), State.EXPIRED));
+            }
+        }
+        List<Entry> ended = ended();
+        for (int i = 0; i < ended.size(); i++) {
+            if (i >= MAX_INSTANCES || now - ended.get(i).since > ENDED_STAY_FOR.toNanos()) {
+                entries.remove(ended.get(i).lease.key());
+                snapshot = null;
+            }
+        }
+    }
+
+    /** Eureka waits for two leases, so some clients get by with one that is no longer than their renewal interval. */
+    private boolean isOver(Lease lease, long since) {
+        long seconds =
+                Math.max(lease.instance().leaseSeconds(), 2L * lease.instance().renewalSeconds());
+        return nanoTime.getAsLong() - since >= TimeUnit.SECONDS.toNanos(seconds);
+    }
+
+    private Instance hold(Instance instance) {
+        Entry entry = entries.get(instance.key());
+        if (entry != null
+                && entry.lease.equals(new Lease(instance, entry.lease.version(), self.get(), State.LASTING))) {
+            confirm(entry);
+        } else {
+            putNext(instance, self.get(), State.LASTING);
+        }
+        return instance;
+    }
+
+    private void confirm(Entry entry) {
+        entries.put(entry.lease.key(), new Entry(entry.lease, entry.proxied, entry.bytes, nanoTime.getAsLong()));
+    }
+
+    /** The clock orders the changes that agents make before they hear of each other's. */
+    private void putNext(Instance instance, String holder, State state) {
+        Entry entry = entries.get(instance.key());
+        put(new Lease(
+                instance, Math.max(clock.millis(), entry == null ? 0 : entry.lease.version() + 1), holder, state));
+    }
+
+    private void put(Lease lease) {
+        ProxiedInstance proxied = lease.toProxied();
+        entries.put(lease.key(), new Entry(lease, proxied, proxied.bytes(), nanoTime.getAsLong()));
+        snapshot = null;
+    }
+
+    private Instance admit(Instance instance) {
+        int size;
+        try {
+            ProxiedInstance proxied = new Lease(instance, clock.millis(), self.get(), State.LASTING).toProxied();
+            size = proxied.bytes();
+            if (size > MAX_INSTANCE_BYTES) {
+                throw new Refusal(
+                        HttpStatus.CONTENT_TOO_LARGE,
+                        "An instance may take " + MAX_INSTANCE_BYTES + " bytes, but this one takes " + size);
+            }
+            permission.accept(proxied);
+        } catch (IllegalArgumentException e) {
+            throw Refusal.invalid(String.valueOf(e.getMessage()));
+        }
+        Entry old = entries.get(instance.key());
+        int oldSize = old != null && old.lease.lasts() ? old.bytes : 0;
+        IntSummaryStatistics used = entries.values().stream()
+                .filter(entry -> entry.lease.lasts())
+                .mapToInt(Entry::bytes)
+                .summaryStatistics();
+        boolean full = (oldSize == 0 && used.getCount() >= MAX_INSTANCES) || used.getSum() - oldSize + size > MAX_BYTES;
+        if (full && (oldSize == 0 || size > oldSize + TOLERATED_GROWTH)) {
+            throw new Refusal(
+                    HttpStatus.INSUFFICIENT_STORAGE,
+                    "The registry is full: it holds " + MAX_INSTANCES + " instances or " + MAX_BYTES + " bytes");
+        }
+        return instance;
+    }
+}

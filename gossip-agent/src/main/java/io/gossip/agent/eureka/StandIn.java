@@ -1,0 +1,111 @@
+package io.gossip.agent.eureka;
+
+import static java.util.stream.Collectors.toSet;
+
+import io.gossip.GossipNode;
+import io.gossip.discovery.Catalog;
+import io.gossip.discovery.ServiceInstance;
+import io.gossip.discovery.ServiceTags;
+import io.gossip.discovery.internal.ProxiedInstances;
+import io.gossip.serf.MemberStatus;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The registry of one agent.
+ *
+ * <p>A client replaces its whole copy with what it fetches. So an agent that has just started answers no fetch until it
+ * has the leases of another one, or until every client has had the time to renew, be told that it is unknown, and
+ * register again.
+ */
+final class StandIn {
+
+    static final Duration TICK = Duration.ofMillis(250);
+
+    private static final Logger log = LoggerFactory.getLogger(StandIn.class);
+
+    private final GossipNode node;
+    private final OldServers oldServers;
+    private final Leases leases;
+    private final Agents agents;
+    private final Listing listing;
+    private final Duration warmUp;
+    private final LongSupplier nanoTime;
+    private final long started;
+    private @Nullable AllInstances listed;
+    private volatile boolean complete;
+
+    StandIn(GossipNode node, OldServers oldServers, Duration warmUp, LongSupplier nanoTime, InstantSource clock) {
+        Supplier<String> name = () -> node.serf().self().name(); // changes after a conflict
+        ProxiedInstances cluster = new ProxiedInstances(node.serf());
+        this.node = node;
+        this.oldServers = oldServers;
+        this.leases = new Leases(name, cluster::check, nanoTime, clock);
+        this.agents = new Agents(name, cluster, leases);
+        this.listing = new Listing(nanoTime, clock);
+        this.warmUp = warmUp;
+        this.nanoTime = nanoTime;
+        this.started = nanoTime.getAsLong();
+    }
+
+    Leases leases() {
+        return leases;
+    }
+
+    /** Must be called every {@link #TICK}, by one thread. */
+    void tick() {
+        boolean anotherIsComplete = agents.receive();
+        leases.expire();
+        oldServers.forget(leases::hasReplaced);
+        if (!complete && (hasWarmedUp() || (anotherIsComplete && oldServers.haveAnswered() && hasAllMembers()))) {
+            complete = true;
+            log.info("Answering the fetches of Eureka clients");
+        }
+        agents.send(complete);
+        update(); // the delta needs the changes that happen while no client asks
+    }
+
+    private boolean hasWarmedUp() {
+        return nanoTime.getAsLong() - started >= warmUp.toNanos() && oldServers.wereAsked();
+    }
+
+    /** The catalog leaves out a member while its metadata is being fetched. */
+    private boolean hasAllMembers() {
+        Catalog catalog = node.catalog().current();
+        Set<String> present = catalog.services().stream()
+                .flatMap(service -> catalog.instances(service).stream())
+                .map(ServiceInstance::member)
+                .collect(toSet());
+        return node.serf().members().stream()
+                .filter(member -> member.status() == MemberStatus.ALIVE && !present.contains(member.name()))
+                .allMatch(member -> ServiceTags.fromMember(member).isEmpty());
+    }
+
+    /** Empty while instances may be missing. */
+    Optional<Listing> listing() {
+        if (!complete) {
+            return Optional.empty();
+        }
+        update();
+        return Optional.of(listing);
+    }
+
+    /** The parts stay the same objects until they change, which makes the comparison cheap. */
+    private synchronized void update() {
+        AllInstances now = new AllInstances(
+                oldServers.instances(),
+                leases.snapshot().instances(),
+                node.catalog().current());
+        if (!now.equals(listed)) {
+            listing.update(now.byKey());
+        }
+        listed = now;
+    }
+}

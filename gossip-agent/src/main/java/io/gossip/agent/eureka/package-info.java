@@ -1,0 +1,5 @@
+/** The agent as a Eureka server. {@code StandIn} connects the parts. */
+@NullMarked
+package io.gossip.agent.eureka;
+
+import org.jspecify.annotations.NullMarked;

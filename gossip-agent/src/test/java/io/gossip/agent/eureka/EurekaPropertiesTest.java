@@ -1,0 +1,48 @@
+package io.gossip.agent.eureka;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+
+import java.net.InetAddress;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.boot.context.properties.source.MapConfigurationPropertySource;
+
+class EurekaPropertiesTest {
+
+    private static EurekaProperties with(String name, String value) {
+        EurekaProperties properties = new Binder(new MapConfigurationPropertySource(Map.of("eureka." + name, value)))
+                .bindOrCreate("eureka", EurekaProperties.class);
+        properties.check();
+        return properties;
+    }
+
+    @Test
+    void listensOnLoopbackUnlessAPasswordIsSet() {
+        assertThat(with("enabled", "true").listenAddress()).isEqualTo(InetAddress.getLoopbackAddress());
+        assertThat(with("password", "secret").listenAddress()).isNull();
+        assertThat(with("password", "secret").toString()).doesNotContain("secret");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"address, 0.0.0.0", "address, 192.0.2.7", "password, ''", "port, 65536", "warm-up, -1s"})
+    void namesAnInvalidProperty(String name, String value) {
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> with(name, value))
+                .withMessageContaining("gossip.agent.eureka." + name);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"me:secret@eureka:8761", "ftp://me:secret@eureka/", "http://me:a secret@eureka/", ""})
+    void namesAnInvalidServerWithoutItsPassword(String url) {
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> new OldServers(List.of(url)))
+                .withMessageContaining("gossip.agent.eureka.servers")
+                .withMessageNotContaining("secret");
+    }
+}
