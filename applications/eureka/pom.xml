@@ -11,7 +11,7 @@
     <artifactId>gossip-application-eureka</artifactId>
 
     <name>Application with Eureka</name>
-    <description>Registers with Eureka and with gossip, as during a migration.</description>
+    <description>Migrations from Eureka: with both starters, and through agents that stand in for its servers.</description>
 
     <dependencies>
         <dependency>
@@ -38,4 +38,69 @@
             <artifactId>spring-retry</artifactId>
         </dependency>
     </dependencies>
+
+    <build>
+        <plugins>
+            <!-- The agent as users run it. -->
+            <plugin>
+                <artifactId>maven-dependency-plugin</artifactId>
+                <executions>
+                    <execution>
+                        <phase>pre-integration-test</phase>
+                        <goals>
+                            <goal>copy</goal>
+                        </goals>
+                        <configuration>
+                            <artifactItems>
+                                <artifactItem>
+                                    <groupId>io.gossip</groupId>
+                                    <artifactId>gossip-agent</artifactId>
+                                    <version>${project.version}</version>
+                                    <overWrite>true</overWrite>
+                                    <outputDirectory>${project.build.directory}</outputDirectory>
+                                    <destFileName>gossip-agent.jar</destFileName>
+                                </artifactItem>
+                            </artifactItems>
+                        </configuration>
+                    </execution>
+                </executions>
+            </plugin>
+            <!-- An application on Spring Boot 3, which shares no version with this build. -->
+            <plugin>
+                <artifactId>maven-invoker-plugin</artifactId>
+                <version>3.9.1</version>
+                <executions>
+                    <execution>
+                        <phase>pre-integration-test</phase>
+                        <goals>
+                            <goal>run</goal>
+                        </goals>
+                        <configuration>
+                            <projectsDirectory>src/clients</projectsDirectory>
+                            <cloneProjectsTo>${project.build.directory}/clients</cloneProjectsTo>
+                            <streamLogsOnFailures>true</streamLogsOnFailures>
+                        </configuration>
+                    </execution>
+                </executions>
+            </plugin>
+            <!-- Python's Eureka client. -->
+            <plugin>
+                <groupId>org.codehaus.mojo</groupId>
+                <artifactId>exec-maven-plugin</artifactId>
+                <version>3.5.1</version>
+                <executions>
+                    <execution>
+                        <phase>pre-integration-test</phase>
+                        <goals>
+                            <goal>exec</goal>
+                        </goals>
+                        <configuration>
+                            <executable>python3</executable>
+                            <commandlineArgs>-m pip install --quiet --disable-pip-version-check --upgrade --target target/python -r src/clients/python/requirements.txt</commandlineArgs>
+                        </configuration>
+                    </execution>
+                </executions>
+            </plugin>
+        </plugins>
+    </build>
 </project>

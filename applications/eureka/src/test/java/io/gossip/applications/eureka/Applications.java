@@ -61,7 +61,7 @@ final class Applications implements AutoCloseable {
                         "eureka.client.service-url.defaultZone=" + eurekaUrl, // otherwise it looks for other servers
                         "eureka.client.register-with-eureka=false",
                         "eureka.client.fetch-registry=false",
-                        "eureka.server.response-cache-update-interval-ms=500"));
+                        "eureka.server.use-read-only-response-cache=false"));
     }
 
     private static int freePort() {
@@ -111,7 +111,10 @@ final class Applications implements AutoCloseable {
                 "eureka.client.initial-instance-info-replication-interval-seconds=0",
                 "eureka.instance.instance-id=" + who));
         all.addAll(registry.properties);
-        all.addAll(List.of(further));
+        for (String property : further) {
+            all.removeIf(other -> other.startsWith(property.substring(0, property.indexOf('=') + 1)));
+            all.add(property);
+        }
         return all;
     }
 
@@ -120,6 +123,10 @@ final class Applications implements AutoCloseable {
                 source, properties.stream().map(property -> "--" + property).toArray(String[]::new));
         started.push(application);
         return application;
+    }
+
+    String eurekaUrl() {
+        return eurekaUrl;
     }
 
     void stopEurekaServer() {
@@ -147,6 +154,11 @@ final class Applications implements AutoCloseable {
         @GetMapping("/who")
         String who() {
             return who;
+        }
+
+        @GetMapping(path = "/metrics", produces = "text/plain")
+        String metrics() {
+            return "running 1\n";
         }
 
         /** Not a default candidate, or Eureka's client would use it for its own calls. */
