@@ -45,14 +45,23 @@ final class Comparison {
         this.name = name;
         this.port = port;
         this.command = new ArrayList<>(List.of(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-Xmx256m", "-XX:+UseSerialGC", "-jar", jar));
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-Xmx256m",
+                "-XX:+UseSerialGC",
+                "-jar",
+                jar));
         command.addAll(List.of(properties));
     }
 
     /** The arguments are the two jars and the number of starts. */
     public static void main(String[] arguments) throws Exception {
         List<Comparison> both = List.of(
-                new Comparison("agent", 8761, arguments[0], "--gossip.agent.eureka.enabled=true", "--gossip.agent.eureka.warm-up=0s"),
+                new Comparison(
+                        "agent",
+                        8761,
+                        arguments[0],
+                        "--gossip.agent.eureka.enabled=true",
+                        "--gossip.agent.eureka.warm-up=0s"),
                 new Comparison(
                         "Eureka",
                         8762,
@@ -96,13 +105,21 @@ final class Comparison {
         }
         System.out.println("| | agent | Eureka server |\n| --- | --- | --- |");
         for (String row : both.get(0).figures.keySet()) {
-            System.out.printf(Locale.ROOT, "| %s | %.1f | %.1f |%n", row, both.get(0).median(row), both.get(1).median(row));
+            System.out.printf(
+                    Locale.ROOT,
+                    "| %s | %.1f | %.1f |%n",
+                    row,
+                    both.get(0).median(row),
+                    both.get(1).median(row));
         }
     }
 
     private void start() throws IOException, InterruptedException {
         long began = System.nanoTime();
-        process = new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(new File("target/" + name + ".log")).start();
+        process = new ProcessBuilder(command)
+                .redirectErrorStream(true)
+                .redirectOutput(new File("target/" + name + ".log"))
+                .start();
         while (!answers()) {
             if (!process.isAlive()) {
                 throw new IllegalStateException(name + " has ended; see its log");
@@ -110,7 +127,9 @@ final class Comparison {
             Thread.sleep(20);
         }
         note("start until the first answer, s", (System.nanoTime() - began) / 1e9);
-        note("CPU until then, s", process.info().totalCpuDuration().orElseThrow().toMillis() / 1e3);
+        note(
+                "CPU until then, s",
+                process.info().totalCpuDuration().orElseThrow().toMillis() / 1e3);
         note("memory then, MB", megabytes());
         Thread.sleep(2_000); // its compiler would slow down the other's start
     }
@@ -134,11 +153,13 @@ final class Comparison {
         HttpURLConnection connection = open("apps/SERVICE-" + app);
         connection.setRequestProperty("Content-Type", "application/json");
         connection.setDoOutput(true);
-        connection.getOutputStream().write(REGISTRATION
-                .replace("HOST", "host-" + number + ".example")
-                .replace("APP", app)
-                .replace("TIME", Long.toString(System.currentTimeMillis()))
-                .getBytes(UTF_8));
+        connection
+                .getOutputStream()
+                .write(REGISTRATION
+                        .replace("HOST", "host-" + number + ".example")
+                        .replace("APP", app)
+                        .replace("TIME", Long.toString(System.currentTimeMillis()))
+                        .getBytes(UTF_8));
         connection.getInputStream().close();
     }
 
@@ -168,7 +189,9 @@ final class Comparison {
     }
 
     private HttpURLConnection open(String path) throws IOException {
-        return (HttpURLConnection) URI.create("http://127.0.0.1:" + port + "/eureka/" + path).toURL().openConnection();
+        return (HttpURLConnection) URI.create("http://127.0.0.1:" + port + "/eureka/" + path)
+                .toURL()
+                .openConnection();
     }
 
     /** The resident size of the process. */
