@@ -226,6 +226,8 @@
                             <configuration>
                                 <compilerArgs combine.children="append">
                                     <arg>${doclint}</arg>
+                                    <!-- The helpers that start a node are public only for the package io.gossip. -->
+                                    <arg>-Xdoclint/package:-io.gossip.internal.*</arg>
                                     <arg>-Xplugin:ErrorProne ${errorprone.flags} ${nullaway.flags}</arg>
                                 </compilerArgs>
                             </configuration>

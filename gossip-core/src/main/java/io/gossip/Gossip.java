@@ -1,5 +1,7 @@
 package io.gossip;
 
+import io.gossip.internal.preload.ClassPreloader;
+
 /**
  * Entry point: creates nodes.
  *

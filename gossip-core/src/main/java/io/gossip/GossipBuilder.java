@@ -1,7 +1,10 @@
 package io.gossip;
 
 import io.gossip.discovery.Catalog;
+import io.gossip.internal.address.Addresses;
 import io.gossip.internal.address.SeedLookup;
+import io.gossip.internal.certificate.CurrentCredentials;
+import io.gossip.internal.preload.ClassPreloader;
 import io.gossip.keyring.KeyText;
 import io.gossip.keyring.KeyringFile;
 import io.gossip.memberlist.CompositeDelegate;
@@ -22,17 +25,22 @@ import io.gossip.wire.Bytes;
 import io.gossip.wire.CodecFactory;
 import io.gossip.wire.Compressor;
 import io.gossip.wire.FramingConfig;
+import io.gossip.wire.Keyring;
 import io.gossip.wire.MsgpackCodec;
 import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
@@ -43,7 +51,7 @@ public final class GossipBuilder {
 
     private @Nullable String name;
     private String bindHost = "127.0.0.1";
-    private int bindPort = NodePlan.DEFAULT_PORT;
+    private int bindPort = Addresses.DEFAULT_PORT;
     private int portFallback;
     private @Nullable String advertiseHost;
     private int advertisePort;
@@ -539,12 +547,7 @@ public final class GossipBuilder {
      * @throws io.gossip.transport.BindFailedException if no port could be bound
      */
     public GossipNode start() {
-        NodePlan plan = plan();
-        try {
-            return await(GossipNode.start(plan, options()));
-        } finally {
-            plan.flushMetrics();
-        }
+        return GossipNode.start(plan());
     }
 
     /**
@@ -576,12 +579,7 @@ public final class GossipBuilder {
         if (snapshotFile != null) {
             throw new ConfigurationException("snapshotFile", "'" + snapshotFile + "'", "absent without serf");
         }
-        NodePlan plan = plan();
-        try {
-            return await(GossipMemberlist.start(plan, delegate, leaveOnShutdown));
-        } finally {
-            plan.flushMetrics();
-        }
+        return GossipMemberlist.start(plan(), delegate);
     }
 
     /**
@@ -596,8 +594,7 @@ public final class GossipBuilder {
      * @throws java.io.UncheckedIOException if no seed answers, with the reason for each
      */
     public Catalog lookup(String service) {
-        NodePlan plan = plan();
-        return ServiceLookup.services(prepareLookup(plan), plan, service);
+        return ServiceLookup.services(plan(), service);
     }
 
     /**
@@ -609,31 +606,7 @@ public final class GossipBuilder {
      * @throws java.io.UncheckedIOException if no seed answers, with the reason for each
      */
     public List<Member> lookupMembers() {
-        NodePlan plan = plan();
-        return ServiceLookup.members(prepareLookup(plan), plan);
-    }
-
-    private MemberlistConfig prepareLookup(NodePlan plan) {
-        MemberlistConfig config = plan.config().memberlist();
-        if (joinLocalNodes && config.rejoin().seeds().isEmpty()) {
-            config = config.toBuilder()
-                    .seeds(LocalSearch.seeds(plan.bindAddress(), config))
-                    .build();
-        }
-        plan.awaitCertificate();
-        return config;
-    }
-
-    /** Waits for a node; if it cannot start, throws the cause. */
-    static <T> T await(CompletableFuture<T> started) {
-        try {
-            return started.join();
-        } catch (CompletionException e) {
-            if (e.getCause() instanceof Error cause) {
-                throw cause;
-            }
-            throw e.getCause() instanceof RuntimeException cause ? cause : e;
-        }
+        return ServiceLookup.members(plan());
     }
 
     /**
@@ -646,10 +619,9 @@ public final class GossipBuilder {
         CompletableFuture<GossipNode> started = new CompletableFuture<>();
         try {
             NodePlan plan = plan();
-            GossipNode.Options options = options();
             // Binding blocks briefly, so it gets its own thread.
             new DaemonThreadFactory("gossip-start")
-                    .newThread(() -> start(plan, options, started))
+                    .newThread(() -> start(plan, started))
                     .start();
         } catch (Throwable e) {
             started.completeExceptionally(e);
@@ -657,10 +629,9 @@ public final class GossipBuilder {
         return started;
     }
 
-    private static void start(NodePlan plan, GossipNode.Options options, CompletableFuture<GossipNode> started) {
+    private static void start(NodePlan plan, CompletableFuture<GossipNode> started) {
         try {
-            GossipNode node = GossipNode.start(plan, options).join();
-            plan.flushMetrics();
+            GossipNode node = GossipNode.start(plan);
             node.dispatch(() -> started.complete(node));
         } catch (CompletionException e) {
             started.completeExceptionally(e.getCause() == null ? e : e.getCause());
@@ -669,30 +640,15 @@ public final class GossipBuilder {
         }
     }
 
-    private GossipNode.Options options() {
-        return new GossipNode.Options(connected, joinLocalNodes, leaveOnShutdown);
-    }
-
     /** Checks everything that can be checked before anything is started. */
     private NodePlan plan() {
         if (connected) {
             ClassPreloader.begin();
         }
         InetSocketAddress bindAddress =
-                new InetSocketAddress(NodePlan.literal("bind", bindHost), NodePlan.port("bind", bindPort));
+                new InetSocketAddress(Addresses.literal("bind", bindHost), Addresses.port("bind", bindPort));
         KeyringFile file = keyringFile == null ? null : new KeyringFile(keyringFile);
-        FramingConfig framing = new FramingSettings(
-                        label,
-                        skipInboundLabelCheck,
-                        compression,
-                        encryptionKey,
-                        file,
-                        verifyIncoming,
-                        verifyOutgoing,
-                        credentials != null)
-                .check()
-                .withCompressors(FramingSettings.compressors(ownCompressors, compressors))
-                .withCodec(codec);
+        FramingConfig framing = framing(file);
         MemberlistConfigBuilder adjusted = profile.settings(name == null ? "unnamed" : name)
                 .framing(framing)
                 .seeds(seeds);
@@ -705,18 +661,21 @@ public final class GossipBuilder {
                     "keyringFile", "'" + file.path() + "'", "absent if memberlist() sets a keyring of its own");
         }
         membership = membership.toBuilder()
-                .seeds(NodePlan.withPort(membership.rejoin().seeds(), bindPort))
+                .seeds(Addresses.withPort(membership.rejoin().seeds(), bindPort))
                 .build();
         SerfConfig.Builder settings = SerfConfig.builder(membership).tags(tags);
         for (UnaryOperator<SerfConfig.Builder> adjustment : serf) {
             settings = adjustment.apply(settings).memberlist(membership);
         }
+        if (eventExecutor != null) {
+            checkLeavesTheCaller(eventExecutor);
+        }
         return new NodePlan(
                 name,
                 bindAddress,
                 portFallback,
-                advertiseHost == null ? null : NodePlan.literal("advertise", advertiseHost),
-                NodePlan.port("advertise", advertisePort),
+                advertiseHost == null ? null : Addresses.literal("advertise", advertiseHost),
+                Addresses.port("advertise", advertisePort),
                 settings.build(),
                 file,
                 snapshotFile,
@@ -724,10 +683,83 @@ public final class GossipBuilder {
                 metrics instanceof MicrometerMetrics ? new MetricsRelay(metrics, false) : metrics,
                 eventExecutor,
                 eventLoops,
-                credentials == null ? null : new CurrentCredentials(credentials, quic, InstantSource.system()),
+                credentials == null ? null : current(credentials),
                 certifiedNames,
                 quic,
                 transports,
-                lookup);
+                lookup,
+                connected,
+                joinLocalNodes && membership.rejoin().seeds().isEmpty(),
+                leaveOnShutdown);
+    }
+
+    private FramingConfig framing(@Nullable KeyringFile file) {
+        Keyring keyring = keyring(file);
+        int labelBytes = label.getBytes(StandardCharsets.UTF_8).length;
+        if (labelBytes > FramingConfig.MAX_LABEL_BYTES) {
+            throw new ConfigurationException(
+                    "label", labelBytes + " bytes", "at most " + FramingConfig.MAX_LABEL_BYTES + " bytes of UTF-8");
+        }
+        if ((credentials != null || !keyring.isEmpty()) && verifyIncoming && !verifyOutgoing) {
+            throw new ConfigurationException(
+                    "verifyIncoming", true, "false while verifyOutgoing is false, or nodes reject each other");
+        }
+        List<Compressor> all = new ArrayList<>(ownCompressors);
+        try {
+            compressors.forEach(named -> all.add(Compressor.named(named)));
+        } catch (IllegalArgumentException e) {
+            throw new ConfigurationException("compressors", String.valueOf(e.getMessage()), Compressor.ALLOWED);
+        }
+        FramingConfig defaults = FramingConfig.plain();
+        return new FramingConfig(
+                        label,
+                        skipInboundLabelCheck,
+                        compression,
+                        keyring,
+                        verifyIncoming,
+                        verifyOutgoing,
+                        defaults.encryptionVersion(),
+                        defaults.acceptEncryptionVersion0(),
+                        defaults.limits())
+                .withCompressors(all)
+                .withCodec(codec);
+    }
+
+    private Keyring keyring(@Nullable KeyringFile file) {
+        if (encryptionKey == null) {
+            return file == null ? new Keyring() : file.read();
+        }
+        if (file != null) {
+            throw new ConfigurationException("keyringFile", "'" + file.path() + "'", "absent if encryptionKey is set");
+        }
+        Keyring keyring = new Keyring();
+        try {
+            keyring.add(KeyText.parse(encryptionKey));
+        } catch (IllegalArgumentException e) {
+            throw new ConfigurationException("encryptionKey", String.valueOf(e.getMessage()), KeyText.ALLOWED);
+        }
+        return keyring;
+    }
+
+    private CurrentCredentials current(Supplier<Credentials> application) {
+        return new CurrentCredentials(
+                () -> Objects.requireNonNull(application.get(), "the application has supplied no credentials").material,
+                quic,
+                InstantSource.system());
+    }
+
+    /** May be called on a thread of that same executor. The task then runs later, so the check still passes. */
+    private static void checkLeavesTheCaller(Executor executor) {
+        Thread caller = Thread.currentThread();
+        AtomicBoolean stayed = new AtomicBoolean();
+        try {
+            executor.execute(() -> stayed.set(Thread.currentThread() == caller));
+        } catch (RejectedExecutionException e) {
+            throw new ConfigurationException("eventExecutor", executor, "one that accepts tasks");
+        }
+        if (stayed.get()) {
+            throw new ConfigurationException(
+                    "eventExecutor", executor, "one that does not run tasks on the calling thread");
+        }
     }
 }

@@ -7,7 +7,6 @@ import io.gossip.wire.Address;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /** A running node without serf, with its own sockets; started by {@link GossipBuilder#startMemberlist}. Thread-safe. */
@@ -15,29 +14,22 @@ public final class GossipMemberlist implements AutoCloseable {
 
     private static final Duration LEAVE_TIMEOUT = Duration.ofSeconds(5);
 
-    private final NodePlan plan;
     private final Memberlist memberlist;
-    private final Surroundings surroundings;
+    private final NodeResources resources;
     private final @Nullable ExitHook exitHook;
     private volatile boolean closed;
 
-    private GossipMemberlist(NodePlan plan, Memberlist memberlist, Surroundings surroundings, boolean leaveOnShutdown) {
-        this.plan = plan;
+    private GossipMemberlist(Memberlist memberlist, NodeResources resources, boolean leaveOnShutdown) {
         this.memberlist = memberlist;
-        this.surroundings = surroundings;
+        this.resources = resources;
         this.exitHook = leaveOnShutdown ? ExitHook.install(this::leaveAndClose) : null;
     }
 
-    /** Starts a node as described by the plan; see {@link NodePlan#start}. */
-    static CompletableFuture<GossipMemberlist> start(
-            NodePlan plan, CompositeDelegate delegate, boolean leaveOnShutdown) {
-        return Surroundings.connected(
-                plan,
-                false,
-                (settings, environment, surroundings) -> Memberlist.start(
-                                settings, environment, delegate, plan.metrics())
-                        .thenApply(
-                                memberlist -> new GossipMemberlist(plan, memberlist, surroundings, leaveOnShutdown)));
+    static GossipMemberlist start(NodePlan plan, CompositeDelegate delegate) {
+        NodeResources resources = NodeResources.connected(plan);
+        return resources.start(
+                () -> Memberlist.start(resources.settings, resources.environment, delegate, plan.metrics())
+                        .thenApply(memberlist -> new GossipMemberlist(memberlist, resources, plan.leaveOnShutdown())));
     }
 
     /**
@@ -55,7 +47,7 @@ public final class GossipMemberlist implements AutoCloseable {
      * @return always the same object
      */
     public LocalKeys keys() {
-        return surroundings.keys();
+        return resources.keys;
     }
 
     /**
@@ -64,7 +56,7 @@ public final class GossipMemberlist implements AutoCloseable {
      * @return the bound address and port; the wildcard address if all interfaces are bound
      */
     public InetSocketAddress localAddress() {
-        return surroundings.localAddress();
+        return resources.localAddress;
     }
 
     /**
@@ -82,7 +74,7 @@ public final class GossipMemberlist implements AutoCloseable {
      * @return the cause; empty while the node works, and once it is closed
      */
     public Optional<Throwable> failure() {
-        return closed ? Optional.empty() : surroundings.failure().get();
+        return closed ? Optional.empty() : resources.failure.get();
     }
 
     /**
@@ -94,8 +86,7 @@ public final class GossipMemberlist implements AutoCloseable {
     public void close() {
         closed = true;
         memberlist.close();
-        surroundings.release().run();
-        plan.flushMetrics();
+        resources.close();
         if (exitHook != null) {
             exitHook.remove();
         }

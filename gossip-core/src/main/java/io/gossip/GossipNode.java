@@ -2,6 +2,7 @@ package io.gossip;
 
 import io.gossip.discovery.MemberLog;
 import io.gossip.discovery.ServiceCatalog;
+import io.gossip.internal.certificate.CurrentCredentials;
 import io.gossip.keyring.LocalKeys;
 import io.gossip.memberlist.Environment;
 import io.gossip.memberlist.JoinResult;
@@ -24,6 +25,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -36,42 +38,25 @@ public final class GossipNode implements AutoCloseable {
     /** How many members are asked to let this node into the cluster again under a new name. */
     private static final int MOST_ASKED = 5;
 
-    /**
-     * Settings of the builder that are not part of the plan.
-     *
-     * @param connected whether the node has sockets from the start
-     * @param joinLocalNodes whether a node without seeds joins other nodes on this machine
-     * @param leaveOnShutdown whether the node is closed when the JVM shuts down
-     */
-    record Options(boolean connected, boolean joinLocalNodes, boolean leaveOnShutdown) {}
-
     private final NodePlan plan;
-    private final Options options;
     private final MemberLog memberLog;
     private final Serf serf;
     private final ServiceCatalog catalog;
     private final LocalKeys keys;
     private final @Nullable ExitHook exitHook;
-    private volatile Surroundings surroundings;
+    private volatile NodeResources resources;
     private volatile FirstJoin firstJoin;
     private volatile boolean closed;
 
-    private GossipNode(
-            NodePlan plan,
-            Options options,
-            MemberLog memberLog,
-            Serf serf,
-            Surroundings surroundings,
-            FirstJoin firstJoin) {
+    private GossipNode(NodePlan plan, MemberLog memberLog, Serf serf, NodeResources resources) {
         this.plan = plan;
-        this.options = options;
         this.memberLog = memberLog;
         this.serf = serf;
         this.catalog = new ServiceCatalog(serf);
-        this.keys = surroundings.keys();
-        this.surroundings = surroundings;
-        this.firstJoin = firstJoin;
-        this.exitHook = options.leaveOnShutdown() ? ExitHook.install(this::close) : null;
+        this.keys = resources.keys;
+        this.resources = resources;
+        this.firstJoin = FirstJoin.begin(serf, resources);
+        this.exitHook = plan.leaveOnShutdown() ? ExitHook.install(this::close) : null;
         if (plan.name() == null) {
             // Not on the thread of the listeners, which would have to wait for the restart.
             serf.onNameConflict(conflict -> new DaemonThreadFactory("gossip-rename")
@@ -80,41 +65,22 @@ public final class GossipNode implements AutoCloseable {
         }
     }
 
-    /** Starts a node as described by the plan; see {@link NodePlan#start}. */
-    static CompletableFuture<GossipNode> start(NodePlan plan, Options options) {
+    static GossipNode start(NodePlan plan) {
+        NodeResources resources = plan.connected() ? NodeResources.connected(plan) : NodeResources.disconnected(plan);
         MemberLog memberLog = new MemberLog();
+        memberLog.leaveOut(resources.settings.name());
         List<Consumer<? super SerfEvent>> listeners = new ArrayList<>(plan.listeners());
         listeners.add(0, memberLog);
-        Surroundings.Starter<GossipNode> starter = (memberlist, environment, surroundings) -> {
-            memberLog.leaveOut(memberlist.name());
-            FirstJoin firstJoin = new FirstJoin(memberlist, environment, surroundings, plan.bindAddress());
-            return Serf.start(
-                            settings(plan, memberlist, surroundings.keys(), surroundings),
-                            environment,
-                            plan.metrics(),
-                            listeners)
-                    .thenApply(serf -> new GossipNode(plan, options, memberLog, serf, surroundings, firstJoin));
-        };
-        return (options.connected()
-                        ? Surroundings.connected(plan, options.joinLocalNodes(), starter)
-                        : Surroundings.disconnected(plan, starter))
-                .thenApply(GossipNode::search);
+        return resources.start(() -> Serf.start(
+                        settings(plan, resources, resources.keys), resources.environment, plan.metrics(), listeners)
+                .thenApply(serf -> new GossipNode(plan, memberLog, serf, resources)));
     }
 
-    private GossipNode search() {
-        LocalSearch search = surroundings.search();
-        if (search != null) {
-            search.start(serf);
-        }
-        return this;
-    }
-
-    private static SerfConfig settings(
-            NodePlan plan, MemberlistConfig memberlist, LocalKeys keys, Surroundings surroundings) {
+    private static SerfConfig settings(NodePlan plan, NodeResources resources, LocalKeys keys) {
         return plan.config().toBuilder()
-                .memberlist(memberlist)
+                .memberlist(resources.settings)
                 .keys(keys)
-                .snapshotFile(surroundings.snapshotFile())
+                .snapshotFile(resources.snapshotFile)
                 .build();
     }
 
@@ -173,7 +139,7 @@ public final class GossipNode implements AutoCloseable {
      * @return false before the first {@link #connect} of such a node, and after {@link #disconnect}
      */
     public boolean isConnected() {
-        return surroundings.network() == Surroundings.Network.SOCKETS;
+        return resources.network == NodeResources.Network.SOCKETS;
     }
 
     /**
@@ -185,7 +151,7 @@ public final class GossipNode implements AutoCloseable {
      *     has passed or the node is not connected
      */
     public CompletableFuture<Optional<String>> firstJoin(Duration limit) {
-        return firstJoin.outcome(serf, limit);
+        return firstJoin.outcome(limit);
     }
 
     /**
@@ -195,7 +161,7 @@ public final class GossipNode implements AutoCloseable {
      */
     public synchronized void connect() {
         if (!closed && !isConnected()) {
-            restart(starter -> Surroundings.connected(plan, options.joinLocalNodes(), starter));
+            restart(() -> NodeResources.connected(plan));
         }
     }
 
@@ -204,8 +170,8 @@ public final class GossipNode implements AutoCloseable {
      * the other nodes will treat this one as failed.
      */
     public synchronized void disconnect() {
-        if (!closed && surroundings.network() != Surroundings.Network.NONE) {
-            restart(starter -> Surroundings.disconnected(plan, starter));
+        if (!closed && resources.network != NodeResources.Network.NONE) {
+            restart(() -> NodeResources.disconnected(plan));
         }
     }
 
@@ -218,7 +184,7 @@ public final class GossipNode implements AutoCloseable {
      */
     public synchronized void runIn(Function<MemberlistConfig, Environment> environment) {
         if (!closed) {
-            restart(starter -> Surroundings.given(plan, environment, starter));
+            restart(() -> NodeResources.given(plan, environment));
         }
     }
 
@@ -240,25 +206,21 @@ public final class GossipNode implements AutoCloseable {
                 + Integer.toHexString(ThreadLocalRandom.current().nextInt(0x1000, 0x10000));
         log.info("Joining the cluster again as '{}'", name);
         try {
-            NodePlan next = plan.with(name, localAddress());
-            restart(starter -> Surroundings.connected(next, options.joinLocalNodes(), starter));
+            restart(() -> NodeResources.connected(plan, name, localAddress()));
             CompletableFuture<JoinResult> unused = serf.join(members);
         } catch (RuntimeException e) {
             log.error("This node is closed, because it could not restart under the name '{}'", name, e);
         }
     }
 
-    private void restart(Function<Surroundings.Starter<Surroundings>, CompletableFuture<Surroundings>> starting) {
+    private void restart(Supplier<NodeResources> open) {
         serf.closeNow();
-        surroundings.release().run();
-        surroundings = GossipBuilder.await(starting.apply((memberlist, environment, opened) -> {
-            memberLog.leaveOut(memberlist.name());
-            firstJoin = new FirstJoin(memberlist, environment, opened, plan.bindAddress());
-            return serf.restart(settings(plan, memberlist, keys, opened), environment, plan.metrics())
-                    .thenApply(done -> opened);
-        }));
-        search();
-        plan.flushMetrics();
+        resources.close();
+        NodeResources next = open.get();
+        memberLog.leaveOut(next.settings.name());
+        firstJoin = next.start(() -> serf.restart(settings(plan, next, keys), next.environment, plan.metrics())
+                .thenApply(done -> FirstJoin.begin(serf, next)));
+        resources = next;
         if (closed) {
             shutdown();
         }
@@ -271,7 +233,7 @@ public final class GossipNode implements AutoCloseable {
      *     would listen on if that port is free
      */
     public InetSocketAddress localAddress() {
-        return surroundings.localAddress();
+        return resources.localAddress;
     }
 
     /**
@@ -291,9 +253,7 @@ public final class GossipNode implements AutoCloseable {
      * @return the cause; empty while the node works, and once it is closed
      */
     public Optional<Throwable> failure() {
-        return serf.state() == SerfState.SHUTDOWN
-                ? Optional.empty()
-                : surroundings.failure().get();
+        return serf.state() == SerfState.SHUTDOWN ? Optional.empty() : resources.failure.get();
     }
 
     /**
@@ -329,8 +289,7 @@ public final class GossipNode implements AutoCloseable {
     }
 
     private void release() {
-        surroundings.release().run();
-        plan.flushMetrics();
+        resources.close();
         if (exitHook != null) {
             exitHook.remove();
         }
@@ -338,6 +297,6 @@ public final class GossipNode implements AutoCloseable {
 
     /** Runs user code after all tasks dispatched before. */
     void dispatch(Runnable task) {
-        surroundings.dispatcher().dispatch(task);
+        resources.environment.dispatcher().dispatch(task);
     }
 }

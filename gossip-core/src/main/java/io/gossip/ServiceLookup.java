@@ -1,22 +1,17 @@
 package io.gossip;
 
 import io.gossip.discovery.Catalog;
+import io.gossip.internal.local.LocalSearch;
 import io.gossip.memberlist.MemberlistConfig;
 import io.gossip.memberlist.Node;
 import io.gossip.memberlist.StateQuery;
-import io.gossip.runtime.netty.NettyEventLoop;
 import io.gossip.serf.Cause;
 import io.gossip.serf.Member;
 import io.gossip.serf.MemberStatus;
 import io.gossip.serf.Tags;
-import io.gossip.transport.JdkResolver;
-import io.gossip.transport.Transport;
 import io.gossip.wire.NodeState;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
-import java.security.SecureRandom;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
@@ -26,56 +21,43 @@ import java.util.function.Predicate;
 /** Reads a cluster's services or members from its seeds, for a program that is not a member. */
 final class ServiceLookup {
 
-    private static final String THREAD = "gossip-lookup";
-
     private ServiceLookup() {}
 
-    /**
-     * Asks the seeds. Blocks until one of them knows the service, or all have answered or failed.
-     *
-     * @param config the seeds and the cluster's message framing
-     * @param plan provides the transport and finds the addresses of the seeds
-     * @param service a service name, case-insensitive; empty for any
-     * @return the services found so far
-     * @throws UncheckedIOException if no seed answers, with the reason for each
-     */
-    static Catalog services(MemberlistConfig config, NodePlan plan, String service) {
+    /** See {@link GossipBuilder#lookup}. */
+    static Catalog services(NodePlan plan, String service) {
         Predicate<String> wanted = name -> service.isEmpty() || service.equalsIgnoreCase(name);
-        return catalog(
-                ask(config, plan, nodes -> catalog(nodes).services().stream().anyMatch(wanted)));
+        return catalog(ask(plan, nodes -> catalog(nodes).services().stream().anyMatch(wanted)));
     }
 
-    /** Like {@link #services}. A seed that is alone may just have started, so the others are then waited for. */
-    static List<Member> members(MemberlistConfig config, NodePlan plan) {
-        return ask(config, plan, nodes -> nodes.size() > 1).stream()
+    /** See {@link GossipBuilder#lookupMembers}. A seed that is alone may just have started, so the others are then waited for. */
+    static List<Member> members(NodePlan plan) {
+        return ask(plan, nodes -> nodes.size() > 1).stream()
                 .map(ServiceLookup::member)
                 .sorted(Comparator.comparing(Member::name))
                 .toList();
     }
 
-    private static List<Node> ask(MemberlistConfig config, NodePlan plan, Predicate<Collection<Node>> enough) {
-        NodeLoops loops = NodeLoops.of(null, THREAD);
+    private static List<Node> ask(NodePlan plan, Predicate<Collection<Node>> enough) {
+        MemberlistConfig config = withSeeds(plan);
         try {
-            NettyEventLoop loop = loops.loop();
-            // The transport is never started, so it accepts nothing. Only QUIC receives its answers at this address.
-            InetSocketAddress local =
-                    plan.quic() ? new InetSocketAddress(0) : new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
-            Transport transport = plan.transportFactory().bind(loop, local);
-            try {
-                JdkResolver resolver = new JdkResolver(
-                        loop, JdkResolver.newExecutor(THREAD), config.streams().timeout(), plan.lookup());
-                return StateQuery.ask(config, loop, transport, resolver, new SecureRandom(), enough)
-                        .join();
-            } finally {
-                NodePlan.close(transport, loop).join();
-            }
+            return NodeResources.withoutNode(
+                    plan,
+                    way -> StateQuery.ask(config, way.loop(), way.transport(), way.resolver(), way.nonces(), enough)
+                            .join());
         } catch (CompletionException e) {
             throw e.getCause() instanceof IOException silence
                     ? new UncheckedIOException(silence.getMessage(), silence)
                     : e;
-        } finally {
-            loops.close();
         }
+    }
+
+    private static MemberlistConfig withSeeds(NodePlan plan) {
+        MemberlistConfig config = plan.config().memberlist();
+        return plan.joinLocalNodes()
+                ? config.toBuilder()
+                        .seeds(LocalSearch.seeds(plan.bindAddress(), config))
+                        .build()
+                : config;
     }
 
     private static Catalog catalog(Collection<Node> nodes) {

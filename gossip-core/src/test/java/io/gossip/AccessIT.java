@@ -180,7 +180,7 @@ class AccessIT {
     }
 
     private static SSLContext client(Issuer certificate) throws Exception {
-        var managers = certificate.credentials().managers();
+        var managers = certificate.credentials().material.managers();
         SSLContext context = SSLContext.getInstance("TLS");
         context.init(new KeyManager[] {managers.own()}, new TrustManager[] {managers.trusted()}, null);
         return context;

@@ -20,6 +20,7 @@ import com.tngtech.archunit.lang.ArchCondition;
 import com.tngtech.archunit.lang.ArchRule;
 import com.tngtech.archunit.lang.ConditionEvents;
 import com.tngtech.archunit.lang.SimpleConditionEvent;
+import io.gossip.internal.address.AdvertiseAddress;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -53,6 +54,9 @@ final class ArchitectureRules {
             "io.gossip.discovery",
             "io.gossip.micrometer",
             "io.gossip.internal.address",
+            "io.gossip.internal.certificate",
+            "io.gossip.internal.local",
+            "io.gossip.internal.preload",
             "io.gossip");
 
     private static final String ROOT = "io.gossip";

@@ -2,6 +2,8 @@ package io.gossip;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gossip.internal.certificate.CertificateWatch;
+import io.gossip.internal.certificate.CurrentCredentials;
 import io.gossip.testing.RecordedLog;
 import io.gossip.virtual.VirtualTime;
 import java.time.Duration;
@@ -16,7 +18,7 @@ class CertificateWatchTest {
     private final RecordedLog log = new RecordedLog();
     private Credentials current = validInHours(0, 10);
     private final CertificateWatch watch = new CertificateWatch(
-            time.eventLoop(), new CurrentCredentials(() -> current, true, time.eventLoop()::calendarTime));
+            time.eventLoop(), new CurrentCredentials(() -> current.material, true, time.eventLoop()::calendarTime));
 
     @AfterEach
     void closeLog() {
@@ -39,7 +41,8 @@ class CertificateWatchTest {
     void reportsAnInvalidCertificateAtTheStart() {
         current = validInHours(1, 10);
         new CertificateWatch(
-                        time.eventLoop(), new CurrentCredentials(() -> current, true, time.eventLoop()::calendarTime))
+                        time.eventLoop(),
+                        new CurrentCredentials(() -> current.material, true, time.eventLoop()::calendarTime))
                 .start();
         time.advance(Duration.ofMillis(1));
         assertThat(log.messages()).singleElement().asString().contains("not valid before 1970-01-01T01:00:00Z");

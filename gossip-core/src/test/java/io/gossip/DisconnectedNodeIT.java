@@ -15,6 +15,7 @@ import io.gossip.serf.MemberStatus;
 import io.gossip.serf.SerfEvent;
 import io.gossip.serf.SerfState;
 import io.gossip.transport.BindFailedException;
+import io.gossip.transport.internal.Disconnected;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.util.List;
 import java.util.Map;

@@ -1,7 +1,6 @@
 package io.gossip;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.gossip.interop.Loopback;
 import io.gossip.testing.Authority;
@@ -37,7 +36,7 @@ class FirstJoinIT {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void waitsForAJoinThatIsSlowerThanTheQuestionToTheSeeds(boolean quic) {
+    void waitsForASlowJoinAndContactsTheSeedOnce(boolean quic) {
         Authority authority = new Authority("cluster");
         AtomicInteger lookups = new AtomicInteger();
         try (GossipNode seed = node().credentials(authority.issue("seed").credentials())
@@ -46,16 +45,31 @@ class FirstJoinIT {
                 GossipNode node = node().credentials(authority.issue("node").credentials())
                         .quic(quic)
                         .seeds("localhost:" + seed.localAddress().getPort())
-                        // The join finds the seed only after the question has been asked, a quarter of a second later.
+                        .memberlist(settings -> settings.rejoinInitialBackoff(Duration.ofSeconds(30)))
                         .resolver((host, port) -> {
-                            if (lookups.incrementAndGet() == 1) {
-                                await().until(() -> lookups.get() > 1);
-                            }
+                            lookups.incrementAndGet();
+                            Thread.sleep(400);
                             return AddressLookup.byName("127.0.0.1", port);
                         })
                         .start()) {
             assertThat(node.firstJoin(LONG)).succeedsWithin(SOON).isEqualTo(Optional.empty());
             assertThat(seed.serf().rejectedInputs()).isZero();
+            assertThat(lookups).hasValue(1);
+        }
+    }
+
+    @Test
+    void endsWhileAListenerWaitsForIt() {
+        CompletableFuture<GossipNode> started = new CompletableFuture<>();
+        CompletableFuture<Optional<String>> outcome = new CompletableFuture<>();
+        try (GossipNode seed = node().start();
+                GossipNode node = node().seeds(seed.advertisedAddress().toString())
+                        .onEvent(event ->
+                                outcome.complete(started.join().firstJoin(LONG).join()))
+                        .start()) {
+            started.complete(node);
+
+            assertThat(outcome).succeedsWithin(SOON).isEqualTo(Optional.empty());
         }
     }
 

@@ -6,8 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.gossip.memberlist.MemberlistConfig;
 import io.gossip.runtime.ConfigurationException;
 import io.gossip.serf.TagsTooLargeException;
-import io.gossip.wire.Address;
-import io.gossip.wire.Bytes;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -114,25 +112,6 @@ class GossipBuilderTest {
     void refusesTagsThatAreTooLarge() {
         assertThatThrownBy(() -> Gossip.builder().tag("k", "x".repeat(600)).start())
                 .isInstanceOf(TagsTooLargeException.class);
-    }
-
-    @Test
-    void aSeedWithoutPortHasThePortThatWasAskedFor() {
-        assertThat(NodePlan.withPort(List.of("host", "host:1", "name/[::1]"), 7000))
-                .containsExactly("host:7000", "host:1", "name/[::1]:7000");
-        assertThat(NodePlan.withPort(List.of("host"), 0)).containsExactly("host:7946");
-    }
-
-    @Test
-    void defaultNameContainsHostAddressAndPort() {
-        Address elsewhere = Address.of(Bytes.of(new byte[] {10, 0, 0, 7}), 7946);
-        Address here = Address.of(Bytes.of(new byte[] {127, 0, 0, 1}), 7946);
-        Address v6 = Address.of(Bytes.of(new byte[16]), 7946);
-        assertThat(NodeName.of("web 1.example", elsewhere)).isEqualTo("web-1.example-10.0.0.7-7946");
-        assertThat(NodeName.of("web3", here)).isEqualTo("web3-7946");
-        assertThat(NodeName.of("web3", v6)).isEqualTo("web3-0-0-0-0-0-0-0-0-7946");
-        assertThat(NodeName.of("x".repeat(300), here)).hasSize(105);
-        assertThat(NodeName.of(here)).matches("[A-Za-z0-9.-]+-7946");
     }
 
     private static Arguments refused(String property, UnaryOperator<GossipBuilder> change) {

@@ -3,6 +3,7 @@ package io.gossip;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.gossip.internal.address.NodeName;
 import io.gossip.interop.Loopback;
 import io.gossip.serf.Member;
 import io.gossip.serf.MemberStatus;

@@ -129,7 +129,7 @@ class OwnCertificateIT {
                         .hasValueSatisfying(member ->
                                 assertThat(member.tags().get("version")).isEqualTo("2")));
         assertThat(shownBy(web))
-                .isEqualTo(old.certificate())
+                .isEqualTo(old.material.certificate())
                 .isEqualTo(web.certificate().orElseThrow());
         assertThat(web.certificateWarnings())
                 .singleElement()
@@ -139,7 +139,7 @@ class OwnCertificateIT {
 
         Credentials good = valid(ROOT, "web").credentials();
         current.set(() -> good);
-        assertThat(shownBy(web)).isEqualTo(good.certificate());
+        assertThat(shownBy(web)).isEqualTo(good.material.certificate());
         assertThat(web.certificateWarnings()).isEmpty();
     }
 
@@ -193,7 +193,7 @@ class OwnCertificateIT {
                 .isInstanceOf(ConfigurationException.class)
                 .hasMessageContainingAll(
                         "is not valid before "
-                                + early.certificate().getNotBefore().toInstant(),
+                                + early.material.certificate().getNotBefore().toInstant(),
                         "the time of this machine");
         GossipNode node = start(local("early").credentials(early));
         GossipNode member =
@@ -275,8 +275,8 @@ class OwnCertificateIT {
         Credentials client = valid(ROOT, "client").credentials();
         SSLContext context = SSLContext.getInstance("TLS");
         context.init(
-                new KeyManager[] {client.managers().own()},
-                new TrustManager[] {client.managers().trusted()},
+                new KeyManager[] {client.material.managers().own()},
+                new TrustManager[] {client.material.managers().trusted()},
                 null);
         try (SSLSocket socket = (SSLSocket) context.getSocketFactory()
                 .createSocket(

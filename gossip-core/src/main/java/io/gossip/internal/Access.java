@@ -1,5 +1,7 @@
 package io.gossip.internal;
 
+import java.security.GeneralSecurityException;
+import java.security.cert.X509Certificate;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
@@ -44,5 +46,24 @@ public record Access(Instant until, long authority) {
      */
     public boolean holds(Instant now, Trust trust) {
         return !now.isAfter(until) && trust.trusts(authority);
+    }
+
+    /**
+     * Whether one certificate comes from the owner of another.
+     *
+     * @param issuer the certificate of an authority
+     * @param certificate the one to check
+     * @return true if it names the issuer and has its signature
+     */
+    public static boolean hasIssued(X509Certificate issuer, X509Certificate certificate) {
+        if (!issuer.getSubjectX500Principal().equals(certificate.getIssuerX500Principal())) {
+            return false;
+        }
+        try {
+            certificate.verify(issuer.getPublicKey());
+            return true;
+        } catch (GeneralSecurityException anotherIssuerOfThatName) {
+            return false;
+        }
     }
 }

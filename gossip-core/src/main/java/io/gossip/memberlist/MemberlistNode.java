@@ -263,6 +263,15 @@ public final class MemberlistNode {
         return parts.rejoiner.isJoining();
     }
 
+    /**
+     * Sets who is told when {@link #isJoining} becomes false. <b>Internal:</b> this method may change or disappear in any release.
+     *
+     * @param listener gets the reason for each address that has failed
+     */
+    public void afterFirstAttempts(Consumer<List<String>> listener) {
+        parts.rejoiner.afterFirstAttempts(listener);
+    }
+
     /** Stops contacting seeds and lost members, for example because this node is about to leave. */
     public void stopRejoining() {
         parts.rejoiner.stop();

@@ -84,6 +84,7 @@ final class Rejoiner implements MemberTable.Listener {
     private final long intervalNanos;
     private final Set<String> underWay = new HashSet<>();
     private final Set<String> firstAttempts = new HashSet<>();
+    private final List<String> firstFailures = new ArrayList<>();
 
     /** After two regular push/pulls, members that still know this node have found it. */
     private final long strangersUntilNanos;
@@ -91,6 +92,7 @@ final class Rejoiner implements MemberTable.Listener {
     private long nextStrangerNanos;
     private long strangerPauseNanos = STRANGER_PAUSE_NANOS;
     private Runnable joined = () -> {};
+    private Consumer<List<String>> afterFirstAttempts = failures -> {};
     private long waitNanos;
     private long aloneSince;
     private @Nullable Timer next;
@@ -160,6 +162,11 @@ final class Rejoiner implements MemberTable.Listener {
     /** Whether one of the attempts of the start has not ended. */
     boolean isJoining() {
         return !firstAttempts.isEmpty();
+    }
+
+    /** Sets who gets the reasons for their failures when the attempts of the start have ended. */
+    void afterFirstAttempts(Consumer<List<String>> listener) {
+        afterFirstAttempts = listener;
     }
 
     /** Stops permanently. */
@@ -303,7 +310,13 @@ final class Rejoiner implements MemberTable.Listener {
         }
         Consumer<JoinResult> done = result -> {
             underWay.remove(address);
-            firstAttempts.remove(address);
+            if (firstAttempts.remove(address)) {
+                firstFailures.addAll(result.failures());
+                if (!isJoining()) {
+                    afterFirstAttempts.accept(List.copyOf(firstFailures));
+                    firstFailures.clear();
+                }
+            }
             if (started) {
                 tried(where, isSeed, result);
             }

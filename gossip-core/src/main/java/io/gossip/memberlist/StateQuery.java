@@ -134,8 +134,13 @@ public final class StateQuery {
         }
     }
 
-    /** Limits the number of reasons: on the local machine many ports are tried, and all fail for the same one. */
-    private static String describe(List<String> failures) {
+    /**
+     * Explains why no seed answers. Shows only a few reasons: on the local machine many ports are tried, and all fail for the same one.
+     *
+     * @param failures the reason for each address
+     * @return one line
+     */
+    public static String describe(List<String> failures) {
         if (failures.isEmpty()) {
             return "there is no seed to ask";
         }

@@ -1,6 +1,7 @@
 package io.gossip.serf;
 
 import io.gossip.coordinate.Coordinate;
+import io.gossip.internal.JoinProgress;
 import io.gossip.internal.ProcessWatch;
 import io.gossip.memberlist.Environment;
 import io.gossip.memberlist.JoinResult;
@@ -59,6 +60,7 @@ public final class Serf implements AutoCloseable {
         private final AttachmentTracker tracker;
         private final Inbox inbox;
         private final EventLoop loop;
+        private final JoinProgress join = new JoinProgress(new CompletableFuture<>(), new CompletableFuture<>());
         private boolean announced;
 
         /** The tags set last; only used on the event loop. */
@@ -81,11 +83,15 @@ public final class Serf implements AutoCloseable {
             pages.serve(tracker);
             this.inbox = new Inbox(environment.loop(), outbox, done -> {
                 tracker.stop();
+                join.over().complete(null);
                 node.shutdown(done);
             });
         }
 
         void start() {
+            node.memberlist()
+                    .afterFirstAttempts(failures ->
+                            outbox.runOncePublished(way -> join.failures().complete(failures)));
             node.start();
             outbox.flush();
         }
@@ -104,7 +110,14 @@ public final class Serf implements AutoCloseable {
                 announced = true;
                 engine = this;
             }
+            if (!join.over().isDone() && announced && (hasCompany() || node.state() != SerfState.ALIVE)) {
+                join.over().complete(null);
+            }
             return changed;
+        }
+
+        private boolean hasCompany() {
+            return members.size() > 1 && !tracker.snapshot().awaited();
         }
 
         private void replaceTags(Map<String, String> next, Promises.Promise<Void> promise) {
@@ -655,6 +668,15 @@ public final class Serf implements AutoCloseable {
      */
     public ProcessWatch processWatch() {
         return processWatch;
+    }
+
+    /**
+     * How far the first attempt to join has got. <b>Internal:</b> this method may change or disappear in any release.
+     *
+     * @return another object after a {@link #restart}
+     */
+    public JoinProgress joinProgress() {
+        return engine.join;
     }
 
     /**

@@ -1,6 +1,7 @@
 package io.gossip.testing;
 
 import io.gossip.Credentials;
+import io.gossip.internal.certificate.KeyMaterial;
 import io.gossip.transport.netty.QuicConfig;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -76,6 +77,16 @@ public final class Authority {
         /** Credentials with this certificate that trust the given authority. */
         public Credentials credentials(X509Certificate trusted) {
             return Credentials.of(keyStore(), PASSWORD, trustStore(trusted));
+        }
+
+        /** The content of {@link #credentials()}. */
+        public KeyMaterial material() {
+            return material(authority);
+        }
+
+        /** The content of {@link #credentials(X509Certificate)}. */
+        public KeyMaterial material(X509Certificate trusted) {
+            return KeyMaterial.of(keyStore(), null, PASSWORD, trustStore(trusted));
         }
 
         /** The same as {@link #credentials()}, for a transport without a node. */

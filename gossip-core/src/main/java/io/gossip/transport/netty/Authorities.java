@@ -2,7 +2,6 @@ package io.gossip.transport.netty;
 
 import io.gossip.internal.Access;
 import java.nio.ByteBuffer;
-import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.security.cert.X509Certificate;
@@ -69,11 +68,11 @@ final class Authorities implements Access.Trust {
             X509Certificate link = next;
             unused.remove(link);
             until = earlier(until, link);
-            X509Certificate authority = longest(authorities, one -> isSame(one, link) || hasIssued(one, link));
+            X509Certificate authority = longest(authorities, one -> isSame(one, link) || Access.hasIssued(one, link));
             if (authority != null && (best == null || !earlier(until, authority).isBefore(best.until()))) {
                 best = new Access(earlier(until, authority), fingerprint(authority));
             }
-            next = longest(unused, one -> one.getBasicConstraints() >= 0 && hasIssued(one, link));
+            next = longest(unused, one -> one.getBasicConstraints() >= 0 && Access.hasIssued(one, link));
         }
         return best;
     }
@@ -93,18 +92,6 @@ final class Authorities implements Access.Trust {
     private static boolean isSame(X509Certificate one, X509Certificate other) {
         return one.getSubjectX500Principal().equals(other.getSubjectX500Principal())
                 && one.getPublicKey().equals(other.getPublicKey());
-    }
-
-    private static boolean hasIssued(X509Certificate issuer, X509Certificate certificate) {
-        if (!issuer.getSubjectX500Principal().equals(certificate.getIssuerX500Principal())) {
-            return false;
-        }
-        try {
-            certificate.verify(issuer.getPublicKey());
-            return true;
-        } catch (GeneralSecurityException anotherIssuerOfThatName) {
-            return false;
-        }
     }
 
     /** Of the key, so that it stays the same when the authority's certificate is renewed. */

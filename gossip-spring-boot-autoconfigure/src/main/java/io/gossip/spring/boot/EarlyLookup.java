@@ -4,7 +4,7 @@ import io.gossip.GossipBuilder;
 import io.gossip.discovery.Catalog;
 import io.gossip.serf.Member;
 import java.util.List;
-import java.util.Optional;
+import java.util.function.Function;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.core.env.Environment;
 
@@ -23,7 +23,7 @@ public final class EarlyLookup {
      * @throws java.io.UncheckedIOException if no seed answers; the message has the reason for each seed
      */
     public static Catalog services(Binder binder, String service) {
-        return client(binder).map(client -> client.lookup(service)).orElse(Catalog.EMPTY);
+        return ask(binder, client -> client.lookup(service), Catalog.EMPTY);
     }
 
     /**
@@ -35,7 +35,7 @@ public final class EarlyLookup {
      * @throws java.io.UncheckedIOException if no seed answers; the message has the reason for each seed
      */
     public static List<Member> members(Binder binder) {
-        return client(binder).map(GossipBuilder::lookupMembers).orElse(List.of());
+        return ask(binder, GossipBuilder::lookupMembers, List.of());
     }
 
     /**
@@ -48,16 +48,16 @@ public final class EarlyLookup {
         UnknownProperties.check(environment, GossipProperties.of(Binder.get(environment)));
     }
 
-    private static Optional<GossipBuilder> client(Binder binder) {
+    private static <T> T ask(Binder binder, Function<GossipBuilder, T> question, T withoutSeeds) {
         GossipProperties properties = GossipProperties.of(binder);
         if (!properties.enabled()) {
-            return Optional.empty();
+            return withoutSeeds;
         }
         NodeSettings settings = NodeSettings.of(properties, null);
         if (settings.seeds().isEmpty() && !settings.joinLocalNodes()) {
-            return Optional.empty();
+            return withoutSeeds;
         }
-        return Optional.of(
-                GossipAutoConfiguration.client(properties, settings, bundle -> NodeCertificate.of(bundle, binder)));
+        GossipBuilder client = settings.client(bundle -> NodeCertificate.of(bundle, binder));
+        return NodeSettings.namingProperties(properties, () -> question.apply(client));
     }
 }

@@ -4,7 +4,6 @@ import io.gossip.Gossip;
 import io.gossip.GossipBuilder;
 import io.gossip.GossipNode;
 import io.gossip.discovery.ServiceCatalog;
-import io.gossip.memberlist.Cidr;
 import io.gossip.memberlist.MemberlistMetrics;
 import io.gossip.serf.Serf;
 import io.gossip.spring.boot.event.GossipEventPublisher;
@@ -16,10 +15,7 @@ import io.gossip.wire.CodecFactory;
 import io.gossip.wire.Compressor;
 import io.micrometer.observation.ObservationRegistry;
 import java.net.InetAddress;
-import java.nio.file.Path;
-import java.util.List;
 import java.util.concurrent.Executor;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.annotation.Qualifier;
@@ -96,73 +92,20 @@ public final class GossipAutoConfiguration {
             ObjectProvider<MemberlistMetrics> metrics,
             ObjectProvider<GossipBuilderCustomizer> customizers) {
         MemberlistMetrics reports = metrics.getIfAvailable(() -> MemberlistMetrics.NONE);
-        GossipBuilder builder = client(
-                        properties, settings, bundle -> NodeCertificate.of(bundle, bundles.getIfAvailable()))
-                .portFallback(settings.portFallback())
+        GossipBuilder builder = settings.node(bundle -> NodeCertificate.of(bundle, bundles.getIfAvailable()))
                 .connected(!NodeConnection.waitsForTheLifecycle())
-                .tags(TagBudget.check(settings.tags()))
                 .metrics(reports)
-                .serf(serf -> serf.keepWhenCutOff(properties.keepInstancesWhenCutOff()))
                 // Events queue up in the publisher, so the node cannot see that listeners are slow: the publisher
                 // reports merged events.
                 .onEvent(event -> events.accept(event, reports::eventFolded));
-        if (properties.nodeName() != null) {
-            builder.name(properties.nodeName());
-        }
-        if (properties.advertiseAddress() != null) {
-            builder.advertise(properties.advertiseAddress(), properties.advertisePort());
-        }
-        if (properties.allowedNetworks() != null) {
-            List<Cidr> networks =
-                    properties.allowedNetworks().stream().map(Cidr::parse).toList();
-            builder.memberlist(memberlist -> memberlist.allowedNetworks(networks));
-        }
-        if (properties.snapshotFile() != null) {
-            builder.snapshotFile(Path.of(properties.snapshotFile()));
-        }
         customizers.orderedStream().forEach(customizer -> customizer.customize(builder));
         StartupStep step = startup.start("gossip.node.start");
         try {
-            GossipNode node = closer.closeInTheEnd(builder.start());
+            GossipNode node = closer.closeInTheEnd(NodeSettings.namingProperties(properties, builder::start));
             FailFast.check(node, properties);
             return node;
         } finally {
             step.end();
-        }
-    }
-
-    /** The settings needed to reach the cluster: address, seeds, timeouts, label, keys and certificate. */
-    static GossipBuilder client(
-            GossipProperties properties, NodeSettings settings, Function<String, NodeCertificate> certificates) {
-        GossipBuilder builder = Gossip.builder()
-                .bind(settings.bindHost(), settings.bindPort())
-                .seeds(settings.seeds())
-                .joinLocalNodes(settings.joinLocalNodes())
-                .profile(properties.profile())
-                .compression(properties.compression());
-        if (properties.label() != null) {
-            builder.label(properties.label());
-        }
-        if (properties.compressors() != null) {
-            builder.compressors(properties.compressors().toArray(String[]::new));
-        }
-        GossipProperties.Ssl ssl = properties.ssl();
-        if (ssl.bundle() != null) {
-            builder.credentials(certificates.apply(ssl.bundle()))
-                    .certifiedNames(ssl.names())
-                    .quic(ssl.quic());
-        }
-        encrypt(builder, properties.encryption());
-        return builder;
-    }
-
-    private static void encrypt(GossipBuilder builder, GossipProperties.Encryption encryption) {
-        builder.verifyIncoming(encryption.verifyIncoming()).verifyOutgoing(encryption.verifyOutgoing());
-        if (encryption.key() != null) {
-            builder.encryptionKey(encryption.key());
-        }
-        if (encryption.keyringFile() != null) {
-            builder.keyringFile(Path.of(encryption.keyringFile()));
         }
     }
 

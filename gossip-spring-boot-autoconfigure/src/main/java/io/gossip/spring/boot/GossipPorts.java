@@ -1,6 +1,6 @@
 package io.gossip.spring.boot;
 
-import io.gossip.memberlist.SeedAddress;
+import io.gossip.internal.address.Addresses;
 import java.util.List;
 
 /**
@@ -10,8 +10,6 @@ import java.util.List;
  * @param fallback number of further ports to try
  */
 public record GossipPorts(int first, int fallback) {
-
-    static final int DEFAULT_PORT = 7946;
 
     private static final int MAX_PORT = 65_535;
 
@@ -25,7 +23,7 @@ public record GossipPorts(int first, int fallback) {
     public static GossipPorts of(GossipProperties properties) {
         Integer port = properties.bindPort();
         Integer fallback = properties.portFallback();
-        int first = port != null ? port : DEFAULT_PORT;
+        int first = port != null ? port : Addresses.DEFAULT_PORT;
         int wanted = fallback != null ? fallback : port != null ? 0 : MAX_PORT;
         return new GossipPorts(first, Math.min(wanted, MAX_PORT - first));
     }
@@ -37,10 +35,7 @@ public record GossipPorts(int first, int fallback) {
      * @return the same nodes, each with its port
      */
     public List<String> withPort(List<String> seeds) {
-        int port = first != 0 ? first : DEFAULT_PORT;
-        return seeds.stream()
-                .map(seed -> SeedAddress.parse(seed, port).toString())
-                .toList();
+        return Addresses.withPort(seeds, first);
     }
 
     /**

@@ -42,7 +42,10 @@ final class NodeConnection implements SmartLifecycle {
     @Override
     public void start() {
         if (connects) {
-            node.connect();
+            NodeSettings.namingProperties(properties, () -> {
+                node.connect();
+                return node;
+            });
             FailFast.check(node, properties);
         }
         running = true;

@@ -1,18 +1,29 @@
 package io.gossip.spring.boot;
 
+import io.gossip.Gossip;
+import io.gossip.GossipBuilder;
 import io.gossip.discovery.ServiceTags;
-import io.gossip.memberlist.SeedAddress;
+import io.gossip.internal.address.Addresses;
+import io.gossip.memberlist.Cidr;
+import io.gossip.runtime.ConfigurationException;
+import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The settings of a node, including the defaults that depend on other settings.
+ * Translates between the properties and the core: their values into its builder, which checks them, and the names in its
+ * complaints back into properties.
  *
  * <p>By default a node listens on loopback only, which is safe. If a seed is on another machine, it listens on all
  * interfaces, or the seed could not answer. Without seeds it joins the other nodes on its machine.
  *
+ * @param properties the user's settings
  * @param bindHost address to listen on
  * @param bindPort first port to try
  * @param portFallback number of further ports to try
@@ -21,6 +32,7 @@ import org.jspecify.annotations.Nullable;
  * @param tags the node's tags before it offers a service
  */
 record NodeSettings(
+        GossipProperties properties,
         String bindHost,
         int bindPort,
         int portFallback,
@@ -32,6 +44,29 @@ record NodeSettings(
     private static final String ALL_INTERFACES = "0.0.0.0";
     private static final String ZONE = "zone";
 
+    /** The settings of the core, as its exceptions name them, and their properties. */
+    private static final Map<String, String> PROPERTIES = Map.ofEntries(
+            Map.entry("name", "gossip.node-name"),
+            Map.entry("bind", "gossip.bind-address"),
+            Map.entry("advertise", "gossip.advertise-address"),
+            Map.entry("seeds", "gossip.seeds"),
+            Map.entry("allowedNetworks", "gossip.allowed-networks"),
+            Map.entry("snapshotFile", "gossip.snapshot-file"),
+            Map.entry("label", "gossip.label"),
+            Map.entry("compressors", "gossip.compressors"),
+            Map.entry("encryptionKey", "gossip.encryption.key"),
+            Map.entry("keyringFile", "gossip.encryption.keyring-file"),
+            Map.entry("verifyIncoming", "gossip.encryption.verify-incoming"),
+            Map.entry("verifyOutgoing", "gossip.encryption.verify-outgoing"),
+            Map.entry("credentials", "gossip.ssl.bundle"),
+            Map.entry("certifiedNames", "gossip.ssl.names"),
+            Map.entry("quic", "gossip.ssl.quic"));
+
+    /** Another setting in the description of what is allowed, as in "absent if encryptionKey is set". */
+    private static final Pattern CONDITION = Pattern.compile("(?<=\\b(?:if|while|without) )\\w+");
+
+    private static final Pattern PORT = Pattern.compile("-?\\d+");
+
     /** Whether the node listens on all interfaces, so that an address to advertise has to be selected. */
     boolean listensOnAllInterfaces() {
         return isWildcard(bindHost);
@@ -42,28 +77,106 @@ record NodeSettings(
      *
      * @param properties the user's settings
      * @param loadBalancerZone the load balancer's zone, if set
-     * @throws io.gossip.runtime.ConfigurationException with the invalid property, its value and what is allowed
+     * @throws ConfigurationException with the invalid property, its value and what is allowed
      */
     static NodeSettings of(GossipProperties properties, @Nullable String loadBalancerZone) {
         PropertyRules.check(properties);
-        String bindHost =
-                properties.bindAddress() != null ? unbracketed(properties.bindAddress()) : bindHost(properties.seeds());
+        List<String> seeds = properties.seeds() == null ? List.of() : properties.seeds();
+        String bindHost = properties.bindAddress() != null
+                ? unbracketed(properties.bindAddress())
+                : namingProperties(properties, () -> Addresses.areElsewhere(seeds)) ? ALL_INTERFACES : LOOPBACK;
         GossipPorts ports = GossipPorts.of(properties);
         return new NodeSettings(
+                properties,
                 bindHost,
                 ports.first(),
                 ports.fallback(),
-                properties.seeds() == null ? List.of() : ports.withPort(properties.seeds()),
+                seeds,
                 properties.seeds() == null,
                 tags(properties, loadBalancerZone));
     }
 
-    private static String bindHost(@Nullable List<String> seeds) {
-        boolean othersElsewhere = seeds != null
-                && !seeds.stream()
-                        .map(seed -> SeedAddress.parse(seed, GossipPorts.DEFAULT_PORT))
-                        .allMatch(SeedAddress::isLoopback);
-        return othersElsewhere ? ALL_INTERFACES : LOOPBACK;
+    /** A builder with what it takes to reach the cluster: address, seeds, timeouts, label, keys and certificate. */
+    GossipBuilder client(Function<String, NodeCertificate> certificates) {
+        GossipProperties.Encryption encryption = properties.encryption();
+        GossipProperties.Ssl ssl = properties.ssl();
+        GossipBuilder builder = Gossip.builder()
+                .bind(bindHost, bindPort)
+                .seeds(seeds)
+                .joinLocalNodes(joinLocalNodes)
+                .profile(properties.profile())
+                .compression(properties.compression())
+                .verifyIncoming(encryption.verifyIncoming())
+                .verifyOutgoing(encryption.verifyOutgoing())
+                .certifiedNames(ssl.names())
+                .quic(ssl.quic());
+        ifSet(properties.label(), builder::label);
+        ifSet(properties.compressors(), names -> builder.compressors(names.toArray(String[]::new)));
+        ifSet(encryption.key(), builder::encryptionKey);
+        ifSet(encryption.keyringFile(), file -> builder.keyringFile(Path.of(file)));
+        ifSet(ssl.bundle(), bundle -> builder.credentials(certificates.apply(bundle)));
+        return builder;
+    }
+
+    /** A builder with all properties that reach the core. */
+    GossipBuilder node(Function<String, NodeCertificate> certificates) {
+        GossipBuilder builder = client(certificates)
+                .portFallback(portFallback)
+                .tags(TagBudget.check(tags))
+                .serf(serf -> serf.keepWhenCutOff(properties.keepInstancesWhenCutOff()));
+        ifSet(properties.nodeName(), builder::name);
+        ifSet(properties.advertiseAddress(), host -> builder.advertise(host, properties.advertisePort()));
+        ifSet(properties.snapshotFile(), file -> builder.snapshotFile(Path.of(file)));
+        ifSet(
+                properties.allowedNetworks(),
+                networks -> builder.memberlist(memberlist -> memberlist.allowedNetworks(
+                        networks.stream().map(Cidr::parse).toList())));
+        return builder;
+    }
+
+    /**
+     * Calls the core.
+     *
+     * @throws ConfigurationException if it rejects a setting; with the name of its property, if it has one
+     */
+    static <T> T namingProperties(GossipProperties properties, Supplier<T> core) {
+        try {
+            return core.get();
+        } catch (ConfigurationException invalid) {
+            String property = PROPERTIES.get(invalid.property());
+            if (property == null) {
+                throw invalid;
+            }
+            if (PORT.matcher(invalid.value()).matches()) {
+                property = property.replace("-address", "-port"); // one setting of the builder has both
+            }
+            String allowed = CONDITION
+                    .matcher(invalid.allowed())
+                    .replaceAll(word -> PROPERTIES.getOrDefault(word.group(), word.group()));
+            ConfigurationException named =
+                    new ConfigurationException(property + index(properties, invalid), invalid.value(), allowed);
+            named.setStackTrace(invalid.getStackTrace());
+            throw named;
+        }
+    }
+
+    /** Where the invalid entry of a list is, such as {@code [1]}; empty for other values. */
+    private static String index(GossipProperties properties, ConfigurationException invalid) {
+        List<String> list = switch (invalid.property()) {
+            case "seeds" -> properties.seeds();
+            case "allowedNetworks" -> properties.allowedNetworks();
+            default -> null;
+        };
+        int index = list == null
+                ? -1
+                : list.stream().map(entry -> "'" + entry + "'").toList().indexOf(invalid.value());
+        return index < 0 ? "" : "[" + index + "]";
+    }
+
+    private static <T> void ifSet(@Nullable T value, Consumer<T> setter) {
+        if (value != null) {
+            setter.accept(value);
+        }
     }
 
     private static Map<String, String> tags(GossipProperties properties, @Nullable String loadBalancerZone) {

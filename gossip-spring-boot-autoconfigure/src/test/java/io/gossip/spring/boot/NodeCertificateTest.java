@@ -229,7 +229,7 @@ class NodeCertificateTest {
                 .run(context -> assertThat(context)
                         .getFailure()
                         .rootCause()
-                        .hasMessage("gossip.ssl.quic is true, but must be false, unless gossip.ssl.bundle is set"));
+                        .hasMessage("gossip.ssl.quic is true, but must be false without gossip.ssl.bundle"));
     }
 
     @Test

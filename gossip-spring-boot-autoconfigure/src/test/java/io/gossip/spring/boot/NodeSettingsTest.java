@@ -2,7 +2,9 @@ package io.gossip.spring.boot;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -77,13 +79,11 @@ class NodeSettingsTest {
 
     @Test
     void aSeedWithoutAPortGetsTheConfiguredBindPort() {
-        assertThat(settings("gossip.seeds", "127.0.0.1,[::1],billing:8000").seeds())
+        assertThat(seedsOfTheNode("gossip.seeds", "127.0.0.1,[::1],billing:8000"))
                 .containsExactly("127.0.0.1:7946", "[::1]:7946", "billing:8000");
-        assertThat(settings("gossip.seeds", "127.0.0.1", "gossip.bind-port", "7000")
-                        .seeds())
+        assertThat(seedsOfTheNode("gossip.seeds", "127.0.0.1", "gossip.bind-port", "7000"))
                 .containsExactly("127.0.0.1:7000");
-        assertThat(settings("gossip.seeds", "127.0.0.1", "gossip.bind-port", "0")
-                        .seeds())
+        assertThat(seedsOfTheNode("gossip.seeds", "127.0.0.1", "gossip.bind-port", "0"))
                 .containsExactly("127.0.0.1:7946");
     }
 
@@ -99,6 +99,20 @@ class NodeSettingsTest {
                 .containsExactly(Map.entry("zone", "a"));
         assertThat(NodeSettings.of(bind(Map.of("gossip.tags.zone", "a")), "b").tags())
                 .containsExactly(Map.entry("zone", "a"));
+    }
+
+    private static List<String> seedsOfTheNode(String... properties) {
+        List<String> seeds = new ArrayList<>();
+        settings(properties)
+                .node(bundle -> NodeCertificate.of(bundle, new Binder(List.of())))
+                .connected(false)
+                .serf(serf -> {
+                    seeds.addAll(serf.build().memberlist().rejoin().seeds());
+                    return serf;
+                })
+                .start()
+                .shutdown();
+        return seeds;
     }
 
     private static NodeSettings settings(String... properties) {

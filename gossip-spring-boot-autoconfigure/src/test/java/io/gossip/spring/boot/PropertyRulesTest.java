@@ -3,6 +3,7 @@ package io.gossip.spring.boot;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
+import io.gossip.GossipBuilder;
 import io.gossip.Profile;
 import io.gossip.runtime.ConfigurationException;
 import java.time.Duration;
@@ -24,7 +25,7 @@ class PropertyRulesTest {
     void acceptsTheDefaults() {
         GossipProperties defaults = bind(Map.of());
 
-        PropertyRules.check(defaults);
+        check(defaults);
 
         assertThat(defaults.enabled()).isTrue();
         assertThat(defaults.profile()).isEqualTo(Profile.LAN);
@@ -42,7 +43,9 @@ class PropertyRulesTest {
         "bind-port, 65536, 65536, 0 to 65535",
         "port-fallback, -1, -1, 0 to 1000",
         "port-fallback, 1001, 1001, 0 to 1000",
-        "advertise-port, -1, -1, 0 to 65535",
+        "ssl.quic, true, true, false without gossip.ssl.bundle",
+        "ssl.names, verified, VERIFIED, IGNORED without gossip.ssl.bundle",
+        "bind-address, 7946, '''7946''', a literal IP address",
         "advertise-port, 7946, 7946, set together with gossip.advertise-address",
         "leave-timeout, -1s, PT-1S, zero or longer",
         "registration.port, 0, 0, 1 to 65535",
@@ -55,7 +58,7 @@ class PropertyRulesTest {
         GossipProperties properties = bind(Map.of("gossip." + property, setTo));
 
         assertThatExceptionOfType(ConfigurationException.class)
-                .isThrownBy(() -> PropertyRules.check(properties))
+                .isThrownBy(() -> check(properties))
                 .satisfies(refusal -> {
                     assertThat(refusal.property()).isEqualTo("gossip." + property);
                     assertThat(refusal.value()).isEqualTo(value);
@@ -70,7 +73,7 @@ class PropertyRulesTest {
             GossipProperties properties = bind(Map.of("gossip." + property, value));
 
             assertThatExceptionOfType(ConfigurationException.class)
-                    .isThrownBy(() -> PropertyRules.check(properties))
+                    .isThrownBy(() -> check(properties))
                     .withMessage("gossip." + property + " is empty, but must be non-empty or absent");
         }
     }
@@ -107,7 +110,7 @@ class PropertyRulesTest {
         for (String value : List.of("", " ")) {
             GossipProperties properties = bind(Map.of("gossip." + property, value));
 
-            PropertyRules.check(properties);
+            check(properties);
             assertThat(properties).isEqualTo(bind(Map.of()));
         }
     }
@@ -162,7 +165,7 @@ class PropertyRulesTest {
         GossipProperties properties = bind(Map.of("gossip.registration.initial-status", "starting"));
 
         assertThatExceptionOfType(ConfigurationException.class)
-                .isThrownBy(() -> PropertyRules.check(properties))
+                .isThrownBy(() -> check(properties))
                 .withMessage("gossip.registration.initial-status is 'STARTING', but must be UP or OUT_OF_SERVICE");
     }
 
@@ -172,7 +175,7 @@ class PropertyRulesTest {
         GossipProperties properties = bind(Map.of("gossip." + property, "8080"));
 
         assertThatExceptionOfType(ConfigurationException.class)
-                .isThrownBy(() -> PropertyRules.check(properties))
+                .isThrownBy(() -> check(properties))
                 .satisfies(refusal -> assertThat(refusal.property()).isEqualTo("gossip." + property));
     }
 
@@ -188,7 +191,7 @@ class PropertyRulesTest {
         GossipProperties properties = bind(Map.of("gossip.encryption.key", key));
 
         assertThatExceptionOfType(ConfigurationException.class)
-                .isThrownBy(() -> PropertyRules.check(properties))
+                .isThrownBy(() -> check(properties))
                 .withNoCause()
                 .satisfies(refusal -> {
                     assertThat(refusal.property()).isEqualTo("gossip.encryption.key");
@@ -204,7 +207,7 @@ class PropertyRulesTest {
                 bind(Map.of("gossip.encryption.key", KEY, "gossip.encryption.keyring-file", "/etc/keys.json"));
 
         assertThatExceptionOfType(ConfigurationException.class)
-                .isThrownBy(() -> PropertyRules.check(properties))
+                .isThrownBy(() -> check(properties))
                 .withMessage("gossip.encryption.keyring-file is '/etc/keys.json', but must be absent if"
                         + " gossip.encryption.key is set");
     }
@@ -215,11 +218,12 @@ class PropertyRulesTest {
                 Map.of("gossip.encryption.key", KEY, "gossip.encryption.verify-outgoing", "false");
 
         assertThatExceptionOfType(ConfigurationException.class)
-                .isThrownBy(() -> PropertyRules.check(bind(inconsistent)))
-                .satisfies(refusal -> assertThat(refusal.property()).isEqualTo("gossip.encryption.verify-incoming"));
+                .isThrownBy(() -> check(bind(inconsistent)))
+                .withMessageStartingWith("gossip.encryption.verify-incoming is true, but must be false while"
+                        + " gossip.encryption.verify-outgoing is false");
         Map<String, String> firstStep = new HashMap<>(inconsistent);
         firstStep.put("gossip.encryption.verify-incoming", "false");
-        PropertyRules.check(bind(firstStep));
+        check(bind(firstStep));
     }
 
     @Test
@@ -233,7 +237,7 @@ class PropertyRulesTest {
 
     @Test
     void acceptsReservedTagNamesIfRegistrationIsDisabled() {
-        PropertyRules.check(bind(Map.of(
+        check(bind(Map.of(
                 "gossip.registration.enabled", "false", "gossip.tags.service", "billing", "gossip.tags.port", "8080")));
     }
 
@@ -243,12 +247,30 @@ class PropertyRulesTest {
         GossipProperties properties = bind(Map.of("gossip.seeds[0]", "10.0.0.6", "gossip.seeds[1]", seed));
 
         assertThatExceptionOfType(ConfigurationException.class)
-                .isThrownBy(() -> PropertyRules.check(properties))
+                .isThrownBy(() -> check(properties))
                 .satisfies(refusal -> {
                     assertThat(refusal.property()).isEqualTo("gossip.seeds[1]");
                     assertThat(refusal.value()).contains(seed);
                     assertThat(refusal.allowed()).contains("host:port");
                 });
+    }
+
+    @Test
+    void tellsTheAdvertisedPortFromTheAddress() {
+        GossipProperties properties =
+                bind(Map.of("gossip.advertise-address", "10.0.0.7", "gossip.advertise-port", "-1"));
+
+        assertThatExceptionOfType(ConfigurationException.class)
+                .isThrownBy(() -> check(properties))
+                .withMessage("gossip.advertise-port is -1, but must be 0 to 65535");
+    }
+
+    /** Applies the rules of the starter, and those of the core by starting a node without sockets. */
+    private static void check(GossipProperties properties) {
+        GossipBuilder builder = NodeSettings.of(properties, null)
+                .node(bundle -> NodeCertificate.of(bundle, new Binder(List.of())))
+                .connected(false);
+        NodeSettings.namingProperties(properties, builder::start).shutdown();
     }
 
     private static GossipProperties bind(Map<String, String> properties) {

@@ -2,6 +2,7 @@ package io.gossip.spring.boot.actuate;
 
 import io.gossip.memberlist.MemberlistMetrics;
 import io.gossip.micrometer.MemberGauges;
+import io.gossip.micrometer.MicrometerMetrics;
 import io.gossip.serf.Serf;
 import io.gossip.spring.boot.GossipAutoConfiguration;
 import io.gossip.spring.boot.GossipBuilderCustomizer;
@@ -42,7 +43,7 @@ public final class GossipMetricsAutoConfiguration {
     @Lazy
     @ConditionalOnMissingBean
     MemberlistMetrics gossipMetrics(NodeMeters meters, MeterRegistry registry) {
-        return meters.register(registry);
+        return meters.holdBack(new MicrometerMetrics(registry, Tags.empty()));
     }
 
     /** Metrics of the application may record meters as well. */

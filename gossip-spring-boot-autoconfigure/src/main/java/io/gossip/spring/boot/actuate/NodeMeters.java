@@ -1,10 +1,7 @@
 package io.gossip.spring.boot.actuate;
 
 import io.gossip.memberlist.MemberlistMetrics;
-import io.gossip.micrometer.MicrometerMetrics;
 import io.gossip.micrometer.internal.MetricsRelay;
-import io.micrometer.core.instrument.MeterRegistry;
-import io.micrometer.core.instrument.Tags;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.DisposableBean;
 import org.springframework.context.ApplicationContext;
@@ -27,11 +24,6 @@ final class NodeMeters implements ApplicationListener<ContextRefreshedEvent>, Or
 
     NodeMeters(ApplicationContext context) {
         this.context = context;
-    }
-
-    /** Registers the meters, and returns what the node reports to. */
-    MemberlistMetrics register(MeterRegistry registry) {
-        return holdBack(new MicrometerMetrics(registry, Tags.empty()));
     }
 
     /** Returns what the node reports to instead of the given meters, which may be the application's own. */

@@ -1,7 +1,6 @@
 package io.gossip.spring.boot.diagnostics;
 
 import io.gossip.runtime.ConfigurationException;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.source.ConfigurationProperty;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
@@ -15,21 +14,6 @@ import org.springframework.core.env.Environment;
 /** Explains an invalid setting: the property, its value, where it was set and what is allowed. */
 final class ConfigurationFailureAnalyzer extends AbstractFailureAnalyzer<ConfigurationException> {
 
-    /** Settings of {@code GossipBuilder} and the properties they are set by. */
-    private static final Map<String, String> PROPERTIES = Map.ofEntries(
-            Map.entry("name", "gossip.node-name"),
-            Map.entry("bind", "gossip.bind-address"),
-            Map.entry("advertise", "gossip.advertise-address"),
-            Map.entry("seeds", "gossip.seeds"),
-            Map.entry("allowedNetworks", "gossip.allowed-networks"),
-            Map.entry("snapshotFile", "gossip.snapshot-file"),
-            Map.entry("label", "gossip.label"),
-            Map.entry("compressors", "gossip.compressors"),
-            Map.entry("keyringFile", "gossip.encryption.keyring-file"),
-            Map.entry("credentials", "gossip.ssl.bundle"),
-            Map.entry("certifiedNames", "gossip.ssl.names"),
-            Map.entry("quic", "gossip.ssl.quic"));
-
     private final @Nullable Environment environment;
 
     /** @param environment null if the start fails before there is an application context */
@@ -39,7 +23,7 @@ final class ConfigurationFailureAnalyzer extends AbstractFailureAnalyzer<Configu
 
     @Override
     protected FailureAnalysis analyze(Throwable rootFailure, ConfigurationException cause) {
-        String property = PROPERTIES.getOrDefault(cause.property(), cause.property());
+        String property = cause.property();
         if (!property.startsWith("gossip.")) {
             return new FailureAnalysis(
                     "The gossip node cannot be started: " + cause.getMessage() + ".",

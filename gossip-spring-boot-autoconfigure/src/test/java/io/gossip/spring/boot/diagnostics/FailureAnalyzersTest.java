@@ -51,7 +51,8 @@ class FailureAnalyzersTest {
     @Test
     void reportsAMalformedNetworkAndNetworksWithoutThisNode() {
         FailureAnalysis malformed = fail("--gossip.bind-port=0", "--gossip.allowed-networks=127.0.0.0/8,10.0.0.1");
-        assertThat(malformed.getDescription()).contains("'gossip.allowed-networks", "is '10.0.0.1' (set in");
+        assertThat(malformed.getDescription())
+                .startsWith("The property 'gossip.allowed-networks[1]' is '10.0.0.1' (set in");
         assertThat(malformed.getAction()).endsWith("must be networks such as 10.0.0.0/8 or fd00::/8.");
 
         assertThat(fail("--gossip.bind-port=0", "--gossip.allowed-networks=10.0.0.0/8")

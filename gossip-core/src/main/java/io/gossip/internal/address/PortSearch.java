@@ -1,4 +1,4 @@
-package io.gossip;
+package io.gossip.internal.address;
 
 import io.gossip.runtime.netty.NettyEventLoop;
 import io.gossip.transport.BindFailedException;
@@ -10,7 +10,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Binds the first free port, starting with the configured one. */
-final class PortSearch {
+public final class PortSearch {
 
     private static final Logger log = LoggerFactory.getLogger(PortSearch.class);
 
@@ -24,7 +24,8 @@ final class PortSearch {
      * @param fallback how many of the following ports to try if the port is taken
      * @throws BindFailedException if none of them could be bound
      */
-    static Transport bind(TransportFactory transports, NettyEventLoop loop, InetSocketAddress first, int fallback) {
+    public static Transport bind(
+            TransportFactory transports, NettyEventLoop loop, InetSocketAddress first, int fallback) {
         int port = first.getPort();
         int last = port == 0 ? 0 : port + Math.min(fallback, Address.MAX_PORT - port);
         while (true) {

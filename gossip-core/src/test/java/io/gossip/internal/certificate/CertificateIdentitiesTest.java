@@ -1,4 +1,4 @@
-package io.gossip;
+package io.gossip.internal.certificate;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -43,9 +43,9 @@ class CertificateIdentitiesTest {
     private static final KeyPair KEY = Authority.newKeys("EC", 256);
 
     private final ScheduledExecutorService thread = Executors.newScheduledThreadPool(1);
-    private final CertificateIdentities web = identities(AUTHORITY.issue("web").credentials(), "blue", "web");
+    private final CertificateIdentities web = identities(AUTHORITY.issue("web").material(), "blue", "web");
     private final CertificateIdentities billing =
-            identities(AUTHORITY.issue("billing.example.com").credentials(), "blue", "billing-1");
+            identities(AUTHORITY.issue("billing.example.com").material(), "blue", "billing-1");
 
     @AfterEach
     void stop() {
@@ -72,20 +72,20 @@ class CertificateIdentitiesTest {
             assertThat(objection(web, one)).as("%s", one).contains("its signature is wrong");
         }
         assertThat(objection(web, alive("billing-1", 7, "x"))).contains("not proven");
-        assertThat(objection(identities(AUTHORITY.issue("web").credentials(), "green", "web"), genuine))
+        assertThat(objection(identities(AUTHORITY.issue("web").material(), "green", "web"), genuine))
                 .as("from another cluster")
                 .contains("its signature is wrong");
     }
 
     @Test
     void proofIsOutdatedWhenTheCertificateIsRenewed() {
-        AtomicReference<Credentials> current =
-                new AtomicReference<>(AUTHORITY.issue("web").credentials());
+        AtomicReference<KeyMaterial> current =
+                new AtomicReference<>(AUTHORITY.issue("web").material());
         CertificateIdentities node =
                 new CertificateIdentities(current::get, true, "blue", "web", new ExecutorEventLoop(thread));
         Bytes proof = node.prove(alive("web", 7, ""));
         assertThat(node.isCurrent(proof)).isTrue();
-        current.set(AUTHORITY.issue("web").credentials());
+        current.set(AUTHORITY.issue("web").material());
         assertThat(node.isCurrent(proof)).isFalse();
     }
 
@@ -95,7 +95,7 @@ class CertificateIdentitiesTest {
         assertThat(objection(billing, proven(web, alive("website", 8, "")))).contains("its certificate is for [web]");
         assertThat(objection(billing, proven(web, alive("WEB-2-10.0.0.1-7946", 8, ""))))
                 .isEmpty();
-        assertThatThrownBy(() -> identities(AUTHORITY.issue("web").credentials(), "", "billing"))
+        assertThatThrownBy(() -> identities(AUTHORITY.issue("web").material(), "", "billing"))
                 .isInstanceOf(ConfigurationException.class)
                 .hasMessageContaining("one of [web]");
     }
@@ -103,10 +103,10 @@ class CertificateIdentitiesTest {
     @Test
     void certificateOfAnotherAuthorityIsNotAccepted() throws Exception {
         CertificateIdentities stranger =
-                identities(new Authority("other").issue("web").credentials(), "blue", "web");
+                identities(new Authority("other").issue("web").material(), "blue", "web");
         assertThat(objection(billing, proven(stranger, alive("web", 8, ""))))
                 .contains("its certificate is not valid here");
-        assertThatThrownBy(() -> identities(AUTHORITY.issueExpired("web").credentials(), "", "web"))
+        assertThatThrownBy(() -> identities(AUTHORITY.issueExpired("web").material(), "", "web"))
                 .isInstanceOf(ConfigurationException.class)
                 .hasMessageContaining("a certificate that cannot be verified");
     }
@@ -114,9 +114,9 @@ class CertificateIdentitiesTest {
     @Test
     void chainLeadsThroughIntermediateAuthoritiesToWhicheverIsTrusted() throws Exception {
         Authority team = AUTHORITY.intermediate("company").intermediate("team");
-        Alive announced = proven(identities(team.issue("shop").credentials(), "blue", "shop"), alive("shop", 1, ""));
+        Alive announced = proven(identities(team.issue("shop").material(), "blue", "shop"), alive("shop", 1, ""));
         assertThat(objection(web, announced)).isEmpty();
-        assertThat(objection(identities(team.issue("web").credentials(team.certificate()), "blue", "web"), announced))
+        assertThat(objection(identities(team.issue("web").material(team.certificate()), "blue", "web"), announced))
                 .as("for a node that only trusts the team")
                 .isEmpty();
     }
@@ -124,7 +124,7 @@ class CertificateIdentitiesTest {
     @Test
     void nodeCannotIssueCertificatesWithItsOwn() {
         assertThatThrownBy(() ->
-                        identities(AUTHORITY.impostor("web").issue("billing").credentials(), "", "billing"))
+                        identities(AUTHORITY.impostor("web").issue("billing").material(), "", "billing"))
                 .hasMessageContaining("a certificate that cannot be verified")
                 .hasMessageContaining("not a CA");
     }
@@ -135,11 +135,11 @@ class CertificateIdentitiesTest {
         for (int i = 1; i < CertifiedKey.MAX_CERTIFICATES; i++) {
             deep = deep.intermediate("level" + i);
         }
-        identities(deep.issue("web").credentials(), "", "web");
-        Credentials tooDeep = deep.intermediate("last").issue("web").credentials();
+        identities(deep.issue("web").material(), "", "web");
+        KeyMaterial tooDeep = deep.intermediate("last").issue("web").material();
         assertThatThrownBy(() -> identities(tooDeep, "", "web")).hasMessageContaining("first 8 certificates");
         String[] names = Collections.nCopies(300, "web." + "x".repeat(60)).toArray(String[]::new);
-        assertThatThrownBy(() -> identities(AUTHORITY.issueFor(KEY, names).credentials(), "", "web"))
+        assertThatThrownBy(() -> identities(AUTHORITY.issueFor(KEY, names).material(), "", "web"))
                 .hasMessageContaining("at most 16384 bytes");
     }
 
@@ -147,12 +147,12 @@ class CertificateIdentitiesTest {
     void knownChainIsRejectedOnceAnyOfItsCertificatesHasExpired() throws Exception {
         Instant end = Instant.now().plusSeconds(3_600).truncatedTo(ChronoUnit.SECONDS);
         AtomicReference<Instant> now = new AtomicReference<>(Instant.now());
-        Credentials own = AUTHORITY.issue("web").credentials();
+        KeyMaterial own = AUTHORITY.issue("web").material();
         CertificateIdentities reader = new CertificateIdentities(() -> own, true, "", "web", loopAt(now));
         for (Authority.Identity author : List.of(
                 AUTHORITY.intermediate("team", end).issue("shop"),
                 AUTHORITY.intermediate("team").issue("shop", end.minusSeconds(7_200), end))) {
-            Alive announced = proven(identities(author.credentials(), "", "shop"), alive("shop", 1, ""));
+            Alive announced = proven(identities(author.material(), "", "shop"), alive("shop", 1, ""));
             now.set(end);
             assertThat(objection(reader, announced)).isEmpty();
             now.set(end.plusSeconds(1));
@@ -162,13 +162,13 @@ class CertificateIdentitiesTest {
 
     @Test
     void knownChainIsRejectedOnceItsAuthorityIsRemoved() throws Exception {
-        AtomicReference<Credentials> current =
-                new AtomicReference<>(AUTHORITY.issue("web").credentials());
+        AtomicReference<KeyMaterial> current =
+                new AtomicReference<>(AUTHORITY.issue("web").material());
         CertificateIdentities reader =
                 new CertificateIdentities(current::get, true, "blue", "web", new ExecutorEventLoop(thread));
         Alive announced = proven(billing, alive("billing-1", 7, ""));
         assertThat(objection(reader, announced)).isEmpty();
-        current.set(new Authority("next").issue("web").credentials());
+        current.set(new Authority("next").issue("web").material());
         assertThat(objection(reader, announced)).contains("its certificate is not valid here");
     }
 
@@ -189,18 +189,18 @@ class CertificateIdentitiesTest {
 
     @Test
     void renewalMustProveWhatTheNodeAnnounces() {
-        Credentials inUse = AUTHORITY.issueFor(KEY, "web", "shop").credentials();
+        KeyMaterial inUse = AUTHORITY.issueFor(KEY, "web", "shop").material();
         CertificateIdentities node = identities(inUse, "", "web");
         node.prove(new Alive(1, "web", ADDRESS, Tags.encode(Map.of("service", "shop", "port", "80")), VERSIONS));
         node.requireUsable(
-                AUTHORITY.intermediate("team").issueFor(KEY, "shop", "web").credentials(), inUse);
-        assertThatThrownBy(() -> node.requireUsable(AUTHORITY.issue("shop").credentials(), inUse))
+                AUTHORITY.intermediate("team").issueFor(KEY, "shop", "web").material(), inUse);
+        assertThatThrownBy(() -> node.requireUsable(AUTHORITY.issue("shop").material(), inUse))
                 .hasMessageContaining("name is 'web'");
-        assertThatThrownBy(() -> node.requireUsable(AUTHORITY.issue("web").credentials(), inUse))
+        assertThatThrownBy(() -> node.requireUsable(AUTHORITY.issue("web").material(), inUse))
                 .hasMessageContaining("covers the service 'shop'");
         node.roomForSignature(64);
-        Credentials longer =
-                AUTHORITY.issueFor(Authority.newKeys("EC", 384), "web", "shop").credentials();
+        KeyMaterial longer =
+                AUTHORITY.issueFor(Authority.newKeys("EC", 384), "web", "shop").material();
         assertThatThrownBy(() -> node.requireUsable(longer, inUse)).hasMessageContaining("signatures take 96 bytes");
     }
 
@@ -208,7 +208,7 @@ class CertificateIdentitiesTest {
     void anyProofIsOnlyRejected() throws Exception {
         SplittableRandom random = new SplittableRandom(1);
         CertificateIdentities author =
-                identities(AUTHORITY.intermediate("team").issue("web").credentials(), "blue", "web");
+                identities(AUTHORITY.intermediate("team").issue("web").material(), "blue", "web");
         byte[] genuine = proven(author, alive("web", 7, "")).proof().toArray();
         for (int i = 0; i < 2_000; i++) {
             byte[] bytes = genuine.clone();
@@ -224,7 +224,7 @@ class CertificateIdentitiesTest {
         }
     }
 
-    private CertificateIdentities identities(Credentials credentials, String label, String node) {
+    private CertificateIdentities identities(KeyMaterial credentials, String label, String node) {
         return new CertificateIdentities(() -> credentials, true, label, node, new ExecutorEventLoop(thread));
     }
 

@@ -1,4 +1,4 @@
-package io.gossip;
+package io.gossip.internal.local;
 
 import io.gossip.transport.IpLiteral;
 import io.gossip.wire.Address;

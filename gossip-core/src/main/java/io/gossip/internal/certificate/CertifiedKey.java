@@ -1,4 +1,4 @@
-package io.gossip;
+package io.gossip.internal.certificate;
 
 import io.gossip.wire.Bytes;
 import java.io.ByteArrayInputStream;

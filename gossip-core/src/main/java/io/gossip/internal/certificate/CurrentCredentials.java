@@ -1,4 +1,4 @@
-package io.gossip;
+package io.gossip.internal.certificate;
 
 import io.gossip.runtime.ConfigurationException;
 import java.time.Duration;
@@ -20,7 +20,7 @@ import org.slf4j.LoggerFactory;
  * The credentials that a node uses for TLS, QUIC and proofs: the last ones of the application that were usable. A renewal is used as a whole
  * or not at all, and each is examined once. Thread-safe, without locks.
  */
-final class CurrentCredentials implements Supplier<Credentials> {
+public final class CurrentCredentials implements Supplier<KeyMaterial> {
 
     private static final Logger log = LoggerFactory.getLogger(CurrentCredentials.class);
 
@@ -35,41 +35,41 @@ final class CurrentCredentials implements Supplier<Credentials> {
      * @param holdsUntil when the offer is examined again, because it becomes valid
      */
     private record Decision(
-            Credentials inUse,
-            @Nullable Credentials offered,
+            KeyMaterial inUse,
+            @Nullable KeyMaterial offered,
             @Nullable String refusal,
             Instant holdsUntil) {
 
-        static Decision use(Credentials offered) {
+        static Decision use(KeyMaterial offered) {
             return new Decision(offered, offered, null, Instant.MAX);
         }
     }
 
-    private final Supplier<Credentials> application;
+    private final Supplier<KeyMaterial> application;
     private final boolean quic;
     private final InstantSource clock;
     private final AtomicReference<Decision> last;
-    private volatile BiConsumer<Credentials, Credentials> furtherCheck = (renewed, inUse) -> {};
+    private volatile BiConsumer<KeyMaterial, KeyMaterial> furtherCheck = (renewed, inUse) -> {};
 
     /**
      * Takes the first credentials.
      *
      * @throws ConfigurationException if QUIC is on and cannot use them
      */
-    CurrentCredentials(Supplier<Credentials> application, boolean quic, InstantSource clock) {
+    public CurrentCredentials(Supplier<KeyMaterial> application, boolean quic, InstantSource clock) {
         this.application = application;
         this.quic = quic;
         this.clock = clock;
-        Credentials first = application.get();
+        KeyMaterial first = application.get();
         if (quic && !first.suitsQuic()) {
             throw new ConfigurationException(
-                    "quic", true, "false unless the certificate has " + Credentials.KEYS_FOR_QUIC);
+                    "quic", true, "false unless the certificate has " + KeyMaterial.KEYS_FOR_QUIC);
         }
         this.last = new AtomicReference<>(Decision.use(first));
     }
 
     /** Blocks until the certificate is valid, if that is a matter of seconds: the clock of an authority may be ahead. */
-    void awaitValidity() {
+    public void awaitValidity() {
         Instant from = get().ownChain().validFrom();
         Duration wait = Duration.between(clock.instant(), from);
         if (wait.isNegative() || wait.compareTo(LONGEST_WAIT) > 0) {
@@ -84,7 +84,7 @@ final class CurrentCredentials implements Supplier<Credentials> {
     }
 
     /** Fails the start of a node that could not prove its name, with a message that names the time as the cause. */
-    void requireValidity() {
+    public void requireValidity() {
         Instant now = clock.instant();
         get().ownChain().invalidity(now).ifPresent(why -> {
             throw new ConfigurationException(
@@ -98,17 +98,17 @@ final class CurrentCredentials implements Supplier<Credentials> {
      * @param check gets the renewed credentials and those in use, and throws a {@link ConfigurationException} to refuse them. It must not
      *     call {@link #get}
      */
-    void checkRenewals(BiConsumer<Credentials, Credentials> check) {
+    public void checkRenewals(BiConsumer<KeyMaterial, KeyMaterial> check) {
         furtherCheck = check;
     }
 
     @Override
-    public Credentials get() {
+    public KeyMaterial get() {
         return decision().inUse;
     }
 
     /** What an operator should know now. Each text has two sentences: the problem, and what to do. */
-    List<String> warnings() {
+    public List<String> warnings() {
         Decision decision = decision();
         OwnChain chain = decision.inUse.ownChain();
         Instant now = clock.instant();
@@ -145,9 +145,9 @@ final class CurrentCredentials implements Supplier<Credentials> {
     }
 
     private Decision decide(Decision before) {
-        Credentials offered;
+        KeyMaterial offered;
         try {
-            offered = Objects.requireNonNull(application.get(), "the application has supplied no credentials");
+            offered = application.get();
         } catch (RuntimeException e) {
             String why = Objects.requireNonNullElse(e.getMessage(), e.toString());
             return new Decision(before.inUse, null, why, Instant.MAX);
@@ -162,7 +162,7 @@ final class CurrentCredentials implements Supplier<Credentials> {
                 .orElseGet(() -> Decision.use(offered));
     }
 
-    private Optional<String> objection(Credentials offered, Credentials inUse, Instant now) {
+    private Optional<String> objection(KeyMaterial offered, KeyMaterial inUse, Instant now) {
         boolean sameCertificate = offered.chain().equals(inUse.chain());
         if (sameCertificate && offered.authorities() == inUse.authorities()) {
             return Optional.empty();
@@ -179,7 +179,7 @@ final class CurrentCredentials implements Supplier<Credentials> {
             }
         }
         if (quic && !offered.suitsQuic()) {
-            return Optional.of("QUIC needs " + Credentials.KEYS_FOR_QUIC);
+            return Optional.of("QUIC needs " + KeyMaterial.KEYS_FOR_QUIC);
         }
         try {
             furtherCheck.accept(offered, inUse);

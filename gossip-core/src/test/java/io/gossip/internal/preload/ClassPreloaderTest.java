@@ -1,4 +1,4 @@
-package io.gossip;
+package io.gossip.internal.preload;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,4 +1,4 @@
-package io.gossip;
+package io.gossip.internal.address;
 
 import io.gossip.memberlist.OwnAddress;
 import io.gossip.memberlist.SeedAddress;
@@ -46,14 +46,14 @@ import org.slf4j.LoggerFactory;
  *
  * <p>The address stays the same as long as this machine has it, whatever interfaces are added.
  */
-final class AdvertiseAddress implements OwnAddress {
+public final class AdvertiseAddress implements OwnAddress {
 
     private static final Logger log = LoggerFactory.getLogger(AdvertiseAddress.class);
 
     /** How long the start waits until the seeds' names are resolved. */
     private static final Duration PATIENCE = Duration.ofSeconds(2);
 
-    private static final InetAddress LOOPBACK = NodePlan.literal("advertise", "127.0.0.1");
+    private static final InetAddress LOOPBACK = Addresses.literal("advertise", "127.0.0.1");
 
     private static final Path LINUX_ROUTES = Path.of("/proc/net/route");
     private static final Path LINUX_INTERFACES = Path.of("/sys/class/net");
@@ -98,17 +98,17 @@ final class AdvertiseAddress implements OwnAddress {
      * @param lookup finds their addresses
      * @param loop the node's event loop, which is never blocked
      */
-    AdvertiseAddress(List<SeedAddress> seeds, AddressLookup lookup, EventLoop loop) {
+    public AdvertiseAddress(List<String> seeds, AddressLookup lookup, EventLoop loop) {
         this.lookup = lookup;
         // Seeds with literal addresses first, so that a slow DNS server does not delay them.
-        this.seeds = seeds.stream()
+        this.seeds = Addresses.parse(seeds, 0).stream()
                 .sorted(Comparator.comparing(seed -> !IpLiteral.isLiteral(seed.host())))
                 .toList();
         this.loop = loop;
     }
 
     /** The address to start with; a loopback address if this machine has no other. Blocks for at most two seconds. */
-    InetAddress find() {
+    public InetAddress find() {
         CompletableFuture<InetAddress> found = new CompletableFuture<>();
         inBackground(() -> found.complete(best()));
         try {

@@ -1,4 +1,4 @@
-package io.gossip;
+package io.gossip.internal.address;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.entry;

@@ -1,4 +1,4 @@
-package io.gossip;
+package io.gossip.internal.certificate;
 
 import io.gossip.runtime.EventLoop;
 import java.time.Duration;
@@ -10,7 +10,7 @@ import org.slf4j.LoggerFactory;
  * Logs each {@linkplain CurrentCredentials#warnings warning} about the certificate of this node once. The node keeps running: a renewed
  * certificate may arrive at any time.
  */
-final class CertificateWatch {
+public final class CertificateWatch {
 
     private static final Logger log = LoggerFactory.getLogger(CertificateWatch.class);
 
@@ -21,17 +21,17 @@ final class CertificateWatch {
     private List<String> logged = List.of();
     private volatile boolean stopped;
 
-    CertificateWatch(EventLoop loop, CurrentCredentials credentials) {
+    public CertificateWatch(EventLoop loop, CurrentCredentials credentials) {
         this.loop = loop;
         this.credentials = credentials;
     }
 
-    void start() {
+    public void start() {
         loop.execute(this::check);
     }
 
     /** May be called from any thread. */
-    void stop() {
+    public void stop() {
         stopped = true;
     }
 

@@ -1,9 +1,9 @@
-package io.gossip;
+package io.gossip.internal.local;
 
+import io.gossip.internal.address.Addresses;
 import io.gossip.memberlist.JoinResult;
 import io.gossip.memberlist.MemberlistConfig;
 import io.gossip.memberlist.RejoinConfig;
-import io.gossip.memberlist.SeedAddress;
 import io.gossip.runtime.DaemonThreadFactory;
 import io.gossip.runtime.EventLoop;
 import io.gossip.serf.Member;
@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadFactory;
@@ -31,18 +32,19 @@ import java.util.stream.Stream;
  * <p>A node adds itself to the list before it searches, so if two nodes start at the same time, at least one finds the other. The search is
  * repeated at the intervals at which a node asks its seeds.
  */
-final class LocalSearch {
+public final class LocalSearch {
 
     /** How many ports are tried from the configured one on, and from 7946 on. */
     private static final int USUAL_PORTS = 10;
 
     private final EventLoop loop;
-    private final LocalNodes nodes;
+    private final LocalNodes nodes = LocalNodes.ofThisMachine();
     private final InetSocketAddress self;
     private final MemberlistConfig config;
     private final int firstPort;
-    private final RandomGenerator random;
+    private final RandomGenerator random = new SplittableRandom();
     private final ThreadFactory threads;
+    private final CompletableFuture<List<String>> first = new CompletableFuture<>();
     private volatile long waitNanos;
     private volatile boolean stopped;
 
@@ -52,50 +54,55 @@ final class LocalSearch {
      * @param self the address the node listens on
      * @param firstPort the port that was configured; if it was taken, this node listens on a later one
      */
-    LocalSearch(
-            EventLoop loop,
-            LocalNodes nodes,
-            InetSocketAddress self,
-            MemberlistConfig config,
-            int firstPort,
-            RandomGenerator random) {
+    public LocalSearch(EventLoop loop, InetSocketAddress self, MemberlistConfig config, int firstPort) {
         this.loop = loop;
-        this.nodes = nodes;
         this.self = self;
         this.config = config;
         this.firstPort = firstPort;
-        this.random = random;
         this.threads = new DaemonThreadFactory("gossip-" + config.name() + "-neighbours");
         this.waitNanos = config.rejoin().initialBackoff().toNanos();
     }
 
+    /**
+     * Shows a node to the searches of others, and returns what hides it again.
+     *
+     * @param open whether they join it; otherwise they leave it alone, even on a default port
+     */
+    public static Runnable list(InetSocketAddress self, boolean open, MemberlistConfig config) {
+        return LocalNodes.ofThisMachine().add(new LocalNodes.Entry(self, open, label(config)));
+    }
+
     /** Hash of the cluster's label; nodes with different labels cannot join each other. */
-    static int label(MemberlistConfig config) {
+    private static int label(MemberlistConfig config) {
         return config.framing().label().hashCode();
     }
 
-    /** Whether the node has seeds on other machines and therefore does not belong to this machine's cluster. */
-    static boolean isElsewhere(MemberlistConfig config) {
-        return !config.rejoin().seeds().stream()
-                .allMatch(seed -> SeedAddress.parse(seed, NodePlan.DEFAULT_PORT).isLoopback());
+    /**
+     * Searches now, on a thread that may block, and repeats the search periodically.
+     *
+     * @return completes when the first search has ended, with the reason for each address at which it has failed
+     */
+    public CompletableFuture<List<String>> start(Serf serf) {
+        lookInBackground(serf);
+        return first;
     }
 
-    /** Searches now, on a thread that may block, and repeats the search periodically. */
-    void start(Serf serf) {
-        threads.newThread(() -> look(serf)).start();
-    }
-
-    void stop() {
+    public void stop() {
         stopped = true;
+    }
+
+    private void lookInBackground(Serf serf) {
+        threads.newThread(() -> look(serf)).start();
     }
 
     private void look(Serf serf) {
         List<String> found = missing(serf);
-        if (found.isEmpty()) {
+        CompletableFuture<JoinResult> join =
+                found.isEmpty() ? CompletableFuture.completedFuture(new JoinResult(0, List.of())) : serf.join(found);
+        CompletableFuture<JoinResult> unused = join.whenComplete((result, failure) -> {
+            first.complete(result == null ? List.of(String.valueOf(failure.getMessage())) : result.failures());
             lookAgain(serf);
-        } else {
-            CompletableFuture<JoinResult> unused = serf.join(found).whenComplete((result, failure) -> lookAgain(serf));
-        }
+        });
     }
 
     private void lookAgain(Serf serf) {
@@ -111,7 +118,7 @@ final class LocalSearch {
         long wait = Math.min(waitNanos, longest);
         waitNanos = Math.min(2 * wait, longest);
         try {
-            loop.schedule(wait / 2 + random.nextLong(wait / 2 + 1), () -> start(serf));
+            loop.schedule(wait / 2 + random.nextLong(wait / 2 + 1), () -> lookInBackground(serf));
         } catch (RejectedExecutionException closed) {
             // the node has been closed
         }
@@ -130,7 +137,7 @@ final class LocalSearch {
      * @param config identifies the cluster by its label
      * @return seeds
      */
-    static List<String> seeds(InetSocketAddress bind, MemberlistConfig config) {
+    public static List<String> seeds(InetSocketAddress bind, MemberlistConfig config) {
         return text(candidates(LocalNodes.ofThisMachine(), bind.getAddress(), bind.getPort(), config).stream());
     }
 
@@ -149,7 +156,7 @@ final class LocalSearch {
                 others.add(entry);
             }
         }
-        for (int first : List.of(firstPort == 0 ? NodePlan.DEFAULT_PORT : firstPort, NodePlan.DEFAULT_PORT)) {
+        for (int first : List.of(Addresses.usualPort(firstPort), Addresses.DEFAULT_PORT)) {
             for (int port = first; port < first + USUAL_PORTS && port <= Address.MAX_PORT; port++) {
                 wanted.add(reachable(new InetSocketAddress(ip, port)));
             }

@@ -1,9 +1,10 @@
-package io.gossip;
+package io.gossip.internal.local;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.gossip.LocalNodes.Entry;
+import io.gossip.internal.address.Addresses;
+import io.gossip.internal.local.LocalNodes.Entry;
 import io.gossip.interop.Loopback;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -90,7 +91,7 @@ class LocalNodesIT {
     }
 
     private static Entry entry(String ip, int port, boolean open, int label) {
-        return new Entry(new InetSocketAddress(NodePlan.literal("ip", ip), port), open, label);
+        return new Entry(new InetSocketAddress(Addresses.literal("ip", ip), port), open, label);
     }
 
     private List<Path> files() throws IOException {

@@ -1,7 +1,8 @@
-package io.gossip;
+package io.gossip.internal.preload;
 
 import io.gossip.discovery.MemberLog;
 import io.gossip.discovery.ServiceCatalog;
+import io.gossip.internal.address.Addresses;
 import io.gossip.memberlist.Environment;
 import io.gossip.memberlist.MemberlistConfig;
 import io.gossip.memberlist.MemberlistMetrics;
@@ -11,6 +12,7 @@ import io.gossip.runtime.StallListener;
 import io.gossip.runtime.Timer;
 import io.gossip.serf.Serf;
 import io.gossip.serf.SerfConfig;
+import io.gossip.transport.internal.Disconnected;
 import io.gossip.wire.Address;
 import io.gossip.wire.Compressor;
 import io.gossip.wire.FramingConfig;
@@ -34,12 +36,12 @@ import java.util.concurrent.ThreadFactory;
  * depends on nothing else here, and no user settings or user code are involved. Once the classes are loaded, a run takes a fraction of a
  * millisecond, so it is simply repeated for every node.
  */
-final class ClassPreloader {
+public final class ClassPreloader {
 
     private ClassPreloader() {}
 
     /** Returns at once. */
-    static void begin() {
+    public static void begin() {
         begin(new DaemonThreadFactory("gossip-preload"));
     }
 
@@ -59,7 +61,7 @@ final class ClassPreloader {
 
     /** Starts a node on the calling thread, up to the point where it is ready. */
     static void protocol() {
-        InetSocketAddress address = new InetSocketAddress(InetAddress.getLoopbackAddress(), NodePlan.DEFAULT_PORT);
+        InetSocketAddress address = new InetSocketAddress(InetAddress.getLoopbackAddress(), Addresses.DEFAULT_PORT);
         MemberlistConfig memberlist = MemberlistConfig.lan("preload")
                 .advertisedAddress(Address.of(address))
                 .framing(FramingConfig.plain().withCompressors(List.of(Compressor.named("deflate"))))
@@ -74,7 +76,7 @@ final class ClassPreloader {
         Serf serf = Serf.start(config, environment, MemberlistMetrics.NONE, List.of(log))
                 .join();
         serf.onNameConflict(conflict -> {}).close();
-        new ServiceCatalog(serf::members).current();
+        new ServiceCatalog(serf).current();
     }
 
     /** Creates unbound sockets and closes them again, and allocates a receive buffer. */

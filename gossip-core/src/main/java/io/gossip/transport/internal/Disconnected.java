@@ -1,4 +1,4 @@
-package io.gossip;
+package io.gossip.transport.internal;
 
 import io.gossip.runtime.EventLoop;
 import io.gossip.transport.ConnectionHandler;
@@ -14,7 +14,7 @@ import java.nio.ByteBuffer;
  * @param loop the node's event loop
  * @param localAddress the address the node would listen on
  */
-record Disconnected(EventLoop loop, InetSocketAddress localAddress) implements Transport, Resolver {
+public record Disconnected(EventLoop loop, InetSocketAddress localAddress) implements Transport, Resolver {
 
     @Override
     public void start(Handler handler) {}

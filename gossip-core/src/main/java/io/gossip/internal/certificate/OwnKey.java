@@ -1,4 +1,4 @@
-package io.gossip;
+package io.gossip.internal.certificate;
 
 import java.net.Socket;
 import java.security.Principal;

@@ -1,4 +1,4 @@
-package io.gossip;
+package io.gossip.internal.address;
 
 import io.gossip.wire.Address;
 import java.io.IOException;
@@ -16,14 +16,14 @@ import org.jspecify.annotations.Nullable;
  * <p>Address and port make the name unique in the cluster, and a restarted node gets the same name again. The host name is only there for
  * readers.
  */
-final class NodeName {
+public final class NodeName {
 
     private static final Path LINUX_HOST_NAME = Path.of("/proc/sys/kernel/hostname");
     private static final int MAX_HOST_LENGTH = 100;
 
     private NodeName() {}
 
-    static String of(Address advertised) {
+    public static String of(Address advertised) {
         return of(hostName(), advertised);
     }
 

@@ -1,7 +1,9 @@
-package io.gossip;
+package io.gossip.internal.preload;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gossip.Gossip;
+import io.gossip.GossipNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -114,7 +116,8 @@ class ClassPreloaderIT {
 
     @Test
     void startPreloadsClasses(@TempDir Path directory) throws IOException, InterruptedException {
-        assertThat(classesLoadedBy(PlainStart.class, directory)).contains("io.gossip.ClassPreloader$Now");
+        assertThat(classesLoadedBy(PlainStart.class, directory))
+                .contains("io.gossip.internal.preload.ClassPreloader$Now");
     }
 
     @Test

@@ -1,4 +1,4 @@
-package io.gossip;
+package io.gossip.internal.certificate;
 
 import io.gossip.discovery.Catalog;
 import io.gossip.internal.ChainedProofs;
@@ -44,7 +44,7 @@ import org.slf4j.LoggerFactory;
  * Binds the names of nodes and services to certificates (protocol reference, section 12.6). A proof is the chain of its
  * author and a signature with its key, so it can be checked wherever it arrives.
  */
-final class CertificateIdentities implements Identities, ChainedProofs {
+public final class CertificateIdentities implements Identities, ChainedProofs {
 
     private static final Logger log = LoggerFactory.getLogger(CertificateIdentities.class);
 
@@ -55,7 +55,7 @@ final class CertificateIdentities implements Identities, ChainedProofs {
     private static final int MOST_KNOWN = 4_096;
     private static final String PROPERTY = "credentials";
 
-    private final Supplier<Credentials> credentials;
+    private final Supplier<KeyMaterial> credentials;
     private final boolean required;
     private final byte[] label;
     private final String node;
@@ -81,9 +81,9 @@ final class CertificateIdentities implements Identities, ChainedProofs {
     private volatile Collection<String> offered = List.of();
 
     /** What is derived from this node's credentials, once for each renewal. */
-    private record Own(Credentials credentials, Bytes chain, int signatureBytes, boolean needsIntermediate) {
+    private record Own(KeyMaterial credentials, Bytes chain, int signatureBytes, boolean needsIntermediate) {
 
-        static Own of(Credentials credentials) {
+        static Own of(KeyMaterial credentials) {
             try {
                 return new Own(
                         credentials,
@@ -102,8 +102,8 @@ final class CertificateIdentities implements Identities, ChainedProofs {
      * @param node the name of this node
      * @throws ConfigurationException if its certificate is not valid, does not cover the name, or is too long
      */
-    CertificateIdentities(
-            Supplier<Credentials> credentials, boolean required, String label, String node, EventLoop loop) {
+    public CertificateIdentities(
+            Supplier<KeyMaterial> credentials, boolean required, String label, String node, EventLoop loop) {
         this.credentials = credentials;
         this.required = required;
         this.label = label.getBytes(StandardCharsets.UTF_8);
@@ -120,7 +120,7 @@ final class CertificateIdentities implements Identities, ChainedProofs {
      *
      * @throws ConfigurationException if other nodes would ignore this one after the renewal
      */
-    void requireUsable(Credentials renewed, Credentials inUse) {
+    public void requireUsable(KeyMaterial renewed, KeyMaterial inUse) {
         Own candidate = Own.of(renewed);
         Set<String> names = requireUsable(candidate);
         int room = roomForSignature;
@@ -176,7 +176,7 @@ final class CertificateIdentities implements Identities, ChainedProofs {
     }
 
     private Own own() {
-        Credentials current = credentials.get();
+        KeyMaterial current = credentials.get();
         if (current != own.credentials) {
             own = Own.of(current);
         }

@@ -1,4 +1,4 @@
-package io.gossip;
+package io.gossip.internal.address;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -15,26 +15,26 @@ class AdvertiseAddressTest {
             strings = {"10.1.2.3", "172.16.0.1", "172.31.0.1", "192.168.7.7", "100.64.0.1", "198.18.0.1", "fd00::1"})
     void takesAPrivateAddress(String ip) {
         assertThat(choose(candidate("127.0.0.1", 8, false), candidate(ip, 24, false)))
-                .isEqualTo(NodePlan.literal("ip", ip));
+                .isEqualTo(Addresses.literal("ip", ip));
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"8.8.8.8", "172.32.0.1", "100.128.0.1", "2001:db8::1"})
     void takesAPublicAddressIfThereIsNoOther(String ip) {
         assertThat(choose(candidate("127.0.0.1", 8, false), candidate(ip, 24, true)))
-                .isEqualTo(NodePlan.literal("ip", ip));
+                .isEqualTo(Addresses.literal("ip", ip));
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"127.0.0.1", "169.254.1.1", "::1", "fe80::1"})
     void startsOnLoopbackIfOthersCanUseNone(String ip) {
-        assertThat(choose(candidate(ip, 24, true))).isEqualTo(NodePlan.literal("ip", "127.0.0.1"));
+        assertThat(choose(candidate(ip, 24, true))).isEqualTo(Addresses.literal("ip", "127.0.0.1"));
     }
 
     @Test
     void theInterfaceWithTheDefaultRouteComesFirst() {
         assertThat(choose(candidate("10.0.0.1", 8, false), candidate("fd00::1", 64, true)))
-                .isEqualTo(NodePlan.literal("ip", "fd00::1"));
+                .isEqualTo(Addresses.literal("ip", "fd00::1"));
     }
 
     @Test
@@ -43,7 +43,7 @@ class AdvertiseAddressTest {
                         candidate("fd00::1", 8, true),
                         candidate("192.168.0.1", 24, true),
                         candidate("10.0.0.1", 16, true)))
-                .isEqualTo(NodePlan.literal("ip", "10.0.0.1"));
+                .isEqualTo(Addresses.literal("ip", "10.0.0.1"));
     }
 
     private static InetAddress choose(AdvertiseAddress.Candidate... candidates) {
@@ -51,6 +51,6 @@ class AdvertiseAddressTest {
     }
 
     private static AdvertiseAddress.Candidate candidate(String ip, int prefixLength, boolean defaultRoute) {
-        return new AdvertiseAddress.Candidate(NodePlan.literal("ip", ip), prefixLength, defaultRoute);
+        return new AdvertiseAddress.Candidate(Addresses.literal("ip", ip), prefixLength, defaultRoute);
     }
 }

@@ -1,6 +1,6 @@
-package io.gossip;
+package io.gossip.internal.certificate;
 
-import java.security.GeneralSecurityException;
+import io.gossip.internal.Access;
 import java.security.cert.CertificateParsingException;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
@@ -27,25 +27,13 @@ record OwnChain(List<X509Certificate> shown, @Nullable X509Certificate trusted) 
         for (int i = 0; i < stored.size(); i++) {
             X509Certificate last = stored.get(i);
             Optional<X509Certificate> issuer = authorities.stream()
-                    .filter(authority -> authority.equals(last) || hasIssued(authority, last))
+                    .filter(authority -> authority.equals(last) || Access.hasIssued(authority, last))
                     .max(Comparator.comparing(X509Certificate::getNotAfter));
             if (issuer.isPresent()) {
                 return new OwnChain(stored.subList(0, i + 1), issuer.get());
             }
         }
         return new OwnChain(stored, null);
-    }
-
-    private static boolean hasIssued(X509Certificate authority, X509Certificate certificate) {
-        if (!authority.getSubjectX500Principal().equals(certificate.getIssuerX500Principal())) {
-            return false;
-        }
-        try {
-            certificate.verify(authority.getPublicKey());
-            return true;
-        } catch (GeneralSecurityException e) {
-            return false;
-        }
     }
 
     /** When the last of the certificates becomes valid. */
