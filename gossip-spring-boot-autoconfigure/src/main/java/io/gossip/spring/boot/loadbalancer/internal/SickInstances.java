@@ -36,9 +36,6 @@ final class SickInstances {
     /** This many bad calls in a row are no accident, even without a comparison. */
     private static final int LONG_RUN = 12;
 
-    /** Short, because a queue grows quickly and shrinks slowly. */
-    private static final int RUN_OF_OVERLOAD = 8;
-
     /** An instance with fewer results is not used for a comparison. */
     private static final int FEWEST_RESULTS = 4;
 
@@ -52,11 +49,8 @@ final class SickInstances {
     private final UsualLatency latency = new UsualLatency();
     private final AtomicInteger sick = new AtomicInteger();
     private final AtomicLong version = new AtomicLong();
-
-    /** Bad calls in a row, over all instances that are not avoided. */
-    private final AtomicInteger failedInARow = new AtomicInteger();
-
-    private final AtomicInteger strainedInARow = new AtomicInteger();
+    private final BadRun failedRun = new BadRun();
+    private final BadRun strainedRun = new BadRun();
     private final AtomicReference<Pause> pause;
     private final AtomicLong lastCleanUp;
     private volatile boolean paused;
@@ -165,7 +159,7 @@ final class SickInstances {
             return;
         }
         if (!instance.isSick()) {
-            watchTheRest(instance, Reason.FAILING, outcome == Outcome.FAILED, now);
+            watchTheRest(instance, Reason.FAILING, outcome == Outcome.FAILED, duration, now);
         }
         record(instance, Reason.FAILING, outcome == Outcome.FAILED, now);
         // A quick error says nothing about speed.
@@ -208,7 +202,7 @@ final class SickInstances {
     private void timed(CalledInstance instance, long duration, long now) {
         boolean late = duration > latency.lateAfterNanos();
         if (!instance.isSick()) {
-            watchTheRest(instance, Reason.SLOW, latency.isStrained(duration), now);
+            watchTheRest(instance, Reason.SLOW, latency.isStrained(duration), duration, now);
             latency.add(duration, avoidsAny());
         }
         record(instance, Reason.SLOW, late, now);
@@ -219,14 +213,12 @@ final class SickInstances {
     }
 
     /** Looks for signs that the instances that are not avoided are overloaded. */
-    private void watchTheRest(CalledInstance instance, Reason reason, boolean bad, long now) {
-        AtomicInteger inARow = reason == Reason.FAILING ? failedInARow : strainedInARow;
+    private void watchTheRest(CalledInstance instance, Reason reason, boolean bad, long duration, long now) {
+        BadRun run = reason == Reason.FAILING ? failedRun : strainedRun;
         if (!bad || !avoidsAny()) {
-            if (inARow.get() != 0) {
-                inARow.set(0);
-            }
-        } else if (inARow.incrementAndGet() >= RUN_OF_OVERLOAD) {
-            inARow.set(0);
+            run.end();
+        } else if (run.add(duration, now)) {
+            run.end();
             pauseUnlessOthersAreLeft(instance, reason, now);
         }
     }
@@ -267,8 +259,8 @@ final class SickInstances {
         Avoidance avoidance = Avoidance.of(reason, instance.firstInterval(now), onReport, now, random.getAsDouble());
         if (sick.incrementAndGet() + unhealthy <= instances() / 2
                 && instance.avoidance.compareAndSet(null, avoidance)) {
-            failedInARow.set(0);
-            strainedInARow.set(0);
+            failedRun.end();
+            strainedRun.end();
             version.incrementAndGet();
         } else {
             sick.decrementAndGet();

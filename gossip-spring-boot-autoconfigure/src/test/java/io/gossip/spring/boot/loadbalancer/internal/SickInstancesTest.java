@@ -113,6 +113,21 @@ class SickInstancesTest {
         });
     }
 
+    @ParameterizedTest
+    @ValueSource(doubles = {0.2, 0.9, 5})
+    void aStallOfTheCallerIsNotTakenForOverload(double seconds) {
+        withSeeds(3, traffic -> {
+            traffic.kinds = call -> new Kind(0.03, false);
+            traffic.callers(1, 500).run(2);
+            traffic.instances.get(0).failureRate = 1;
+            traffic.run(2);
+
+            traffic.stall(seconds);
+
+            assertThat(reaching(0, traffic.run(5))).as("trials").isLessThan(5);
+        });
+    }
+
     @Test
     void aReportOfErrorsAloneNeverMovesACall() {
         withSeeds(3, traffic -> {

@@ -78,11 +78,16 @@ final class Traffic {
         double end = now + seconds;
         while (events.element().time <= end) {
             Event event = events.remove();
-            now = event.time;
+            now = Math.max(now, event.time);
             event.action.run();
         }
         now = end;
         return List.copyOf(calls.subList(first, calls.size()));
+    }
+
+    /** Lets time pass in which the callers do nothing, as during a garbage collection. */
+    void stall(double seconds) {
+        now += seconds;
     }
 
     /** How often a caller has begun or ceased to avoid an instance, on average. */
