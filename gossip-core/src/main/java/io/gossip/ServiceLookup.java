@@ -4,6 +4,7 @@ import io.gossip.discovery.Catalog;
 import io.gossip.internal.local.LocalSearch;
 import io.gossip.memberlist.MemberlistConfig;
 import io.gossip.memberlist.Node;
+import io.gossip.memberlist.PageQuery;
 import io.gossip.memberlist.StateQuery;
 import io.gossip.serf.Cause;
 import io.gossip.serf.Member;
@@ -26,7 +27,16 @@ final class ServiceLookup {
     /** See {@link GossipBuilder#lookup}. */
     static Catalog services(NodePlan plan, String service) {
         Predicate<String> wanted = name -> service.isEmpty() || service.equalsIgnoreCase(name);
-        return catalog(ask(plan, nodes -> catalog(nodes).services().stream().anyMatch(wanted)));
+        List<Node> found = ask(plan, nodes -> catalog(nodes).services().stream().anyMatch(wanted));
+        // The seeds have checked the tags against certificates, but not the instances that agents offer.
+        return AttachmentLookup.catalog(
+                found.stream().map(ServiceLookup::member).toList(),
+                plan.certifiedNames() != CertifiedNames.VERIFIED,
+                pages -> NodeResources.withoutNode(
+                        plan,
+                        way -> PageQuery.ask(
+                                        plan.config().memberlist(), way.loop(), way.transport(), way.nonces(), pages)
+                                .join()));
     }
 
     /** See {@link GossipBuilder#lookupMembers}. A seed that is alone may just have started, so the others are then waited for. */

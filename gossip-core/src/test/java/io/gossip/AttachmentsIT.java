@@ -54,6 +54,24 @@ class AttachmentsIT {
                 .containsExactly(Map.of("large", LARGE));
     }
 
+    @ParameterizedTest
+    @EnumSource
+    void aLookUpWithoutJoiningHasAllMetadata(Protection protection) {
+        GossipNode owner = start(node("billing", protection));
+        offerLargeMetadata(owner);
+        new ProxiedInstances(owner.serf()).offer(List.of(instance("billing"))).join();
+
+        List<ServiceInstance> found = node("caller", protection)
+                .seeds(address(owner))
+                .lookup("billing")
+                .instances("billing");
+
+        assertThat(found.get(0).metadata()).containsEntry("large", LARGE);
+        assertThat(found)
+                .as("what an agent offers cannot be checked against its certificate")
+                .hasSize(protection == Protection.VERIFIED ? 1 : 2);
+    }
+
     @Test
     void aNodeKeepsItsMetadataWhenItConnects() {
         GossipNode caller = start(node("caller", Protection.NONE));

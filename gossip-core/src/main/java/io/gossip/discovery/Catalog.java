@@ -3,6 +3,7 @@ package io.gossip.discovery;
 import io.gossip.runtime.NamedList;
 import io.gossip.serf.Member;
 import io.gossip.serf.MemberStatus;
+import io.gossip.serf.internal.Attached;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -35,8 +36,24 @@ public final class Catalog {
      * @return the catalog; the instances of a service are in the order of the members
      */
     public static Catalog of(List<Member> members) {
+        NamedList<Attached> none = new NamedList<>(List.of(), Attached::member);
+        return of(members, none, none);
+    }
+
+    /**
+     * The services of members and their attachments. Not for applications: it may change in any release.
+     *
+     * @param members members in any status
+     * @param metadata what has no room in their tags
+     * @param instances what they offer for other processes
+     * @return the catalog
+     */
+    public static Catalog of(List<Member> members, NamedList<Attached> metadata, NamedList<Attached> instances) {
         CatalogUpdate update = new CatalogUpdate(EMPTY.all, EMPTY);
-        members.forEach(member -> update.replace(member.name(), List.of(), Offer.of(member, null, null)));
+        for (Member member : members) {
+            String name = member.name();
+            update.replace(name, List.of(), Offer.of(member, metadata.find(name), instances.find(name)));
+        }
         return update.apply().catalog();
     }
 

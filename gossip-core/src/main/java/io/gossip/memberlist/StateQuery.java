@@ -67,6 +67,19 @@ public final class StateQuery {
             Resolver resolver,
             RandomGenerator nonces,
             Predicate<Collection<Node>> enough) {
+        StreamClient streams = streams(config, loop, transport, nonces);
+        StateQuery query = new StateQuery(streams, config.streams().timeout().toNanos(), enough);
+        int port = transport.localAddress().getPort();
+        List<SeedAddress> seeds = config.rejoin().seeds().stream()
+                .map(seed -> SeedAddress.parse(seed, port))
+                .toList();
+        loop.execute(() -> new Joiner(resolver, query::exchange, port, false)
+                .join(seeds, address -> query.answer.isDone(), query::ended));
+        return query.answer;
+    }
+
+    /** Opens streams for a program that has no node. */
+    static StreamClient streams(MemberlistConfig config, EventLoop loop, Transport transport, RandomGenerator nonces) {
         BadInput badInput = new BadInput(new Warnings(loop), new LogLimiter(loop), MemberlistMetrics.NONE);
         SecureStreams secured = new SecureStreams(
                 loop,
@@ -77,15 +90,7 @@ public final class StateQuery {
                 address -> null,
                 null,
                 badInput);
-        StreamClient streams = new StreamClient(loop, secured, badInput, MemberlistMetrics.NONE);
-        StateQuery query = new StateQuery(streams, config.streams().timeout().toNanos(), enough);
-        int port = transport.localAddress().getPort();
-        List<SeedAddress> seeds = config.rejoin().seeds().stream()
-                .map(seed -> SeedAddress.parse(seed, port))
-                .toList();
-        loop.execute(() -> new Joiner(resolver, query::exchange, port, false)
-                .join(seeds, address -> query.answer.isDone(), query::ended));
-        return query.answer;
+        return new StreamClient(loop, secured, badInput, MemberlistMetrics.NONE);
     }
 
     private void exchange(InetSocketAddress seed, Consumer<@Nullable String> done) {
