@@ -3,10 +3,12 @@ package io.gossip.simulator.config;
 import io.gossip.Profile;
 import io.gossip.discovery.ServiceRegistration;
 import io.gossip.discovery.ServiceTags;
+import io.gossip.discovery.internal.LargeMetadata;
 import io.gossip.runtime.ConfigurationException;
 import io.gossip.serf.Tags;
 import io.gossip.serf.TagsTooLargeException;
 import io.gossip.simulator.scenario.NodeSettings;
+import io.gossip.wire.Bytes;
 import io.gossip.wire.FramingConfig;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -164,9 +166,22 @@ public final class ApplicationSettings {
             tags.put(ServiceTags.ID, id);
         }
         try {
-            return settings.withMeta(Tags.encode(tags));
+            return settings.withMeta(encode(tags, shared));
         } catch (TagsTooLargeException e) {
             throw new IllegalArgumentException("gossip.tags and gossip.registration: " + e.getMessage(), e);
+        }
+    }
+
+    /** Like the starter, leaves metadata out of the tags if it has no room there. */
+    private static Bytes encode(Map<String, String> tags, Map<String, String> shared) {
+        try {
+            return Tags.encode(tags);
+        } catch (TagsTooLargeException e) {
+            Map<String, String> own = new TreeMap<>(tags);
+            own.entrySet().removeAll(shared.entrySet());
+            Map<String, String> fewer = new TreeMap<>(shared);
+            fewer.putAll(LargeMetadata.split(own).tags());
+            return Tags.encode(fewer);
         }
     }
 

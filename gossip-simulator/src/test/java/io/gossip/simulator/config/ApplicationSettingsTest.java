@@ -167,6 +167,14 @@ class ApplicationSettingsTest {
     }
 
     @Test
+    void largeMetadataLeavesOnlyItsFingerprintInThePackets() throws IOException {
+        NodeSettings settings = read("gossip.registration.metadata.long: " + "x".repeat(600), StandardCharsets.UTF_8)
+                .apply(NodeSettings.LAN);
+
+        assertThat(settings.meta().length()).isLessThan(100);
+    }
+
+    @Test
     void tagsThatAreTooLongAreRejected() {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> apply("gossip.tags.long: " + "x".repeat(600)))
