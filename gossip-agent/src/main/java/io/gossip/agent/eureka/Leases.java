@@ -102,7 +102,11 @@ final class Leases {
     /** Whether an instance that has registered elsewhere has come to an agent since. */
     synchronized boolean hasReplaced(Instance instance) {
         Entry entry = entries.get(instance.key());
-        return entry != null && (entry.lease.lasts() || entry.lease.instance().dirty() >= instance.dirty());
+        if (entry == null) {
+            return false;
+        }
+        long dirty = entry.lease.instance().dirty();
+        return dirty >= instance.dirty() || (dirty == 0 && entry.lease.lasts());
     }
 
     /**

@@ -238,6 +238,22 @@ class LeasesTest {
     }
 
     @Test
+    void aLeaseDoesNotReplaceALaterRegistrationOnTheOldServers() {
+        a.register(instance("one"));
+
+        assertThat(a.hasReplaced(instance("one"))).isTrue();
+        assertThat(a.hasReplaced(InstanceReader.read(json("one").put("lastDirtyTimestamp", 1001))))
+                .isFalse();
+    }
+
+    @Test
+    void aLeaseWithoutATimeReplacesAnyRegistrationOnTheOldServers() {
+        a.register(InstanceReader.read(json("one").without("lastDirtyTimestamp")));
+
+        assertThat(a.hasReplaced(instance("one"))).isTrue();
+    }
+
+    @Test
     void aLeaseLastsForAtLeastTwoRenewalIntervals() {
         var json = json("one");
         json.withObjectProperty("leaseInfo").put("durationInSecs", 30);
