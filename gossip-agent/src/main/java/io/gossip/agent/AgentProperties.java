@@ -17,7 +17,8 @@ import org.springframework.core.env.Environment;
 import org.springframework.core.env.SystemEnvironmentPropertySource;
 
 /**
- * The properties {@code gossip.agent.*}, without those of the Eureka server. As in the starter, an empty value means the default.
+ * The properties {@code gossip.agent.*}. Of those of the Eureka server, only the names are checked here: Spring Boot would print the
+ * value of a misspelled password. As in the starter, an empty value means the default.
  *
  * @param check of the process that a sidecar offers; null if the agent is no sidecar
  * @param checkInterval the pause between two checks
@@ -35,10 +36,20 @@ record AgentProperties(
     private static final String CHECK_INTERVAL = "gossip.agent.check-interval";
     private static final String CHECK_TIMEOUT = "gossip.agent.check-timeout";
     private static final String FILE = "gossip.agent.file";
-    private static final List<String> NAMES = List.of(CHECK, CHECK_INTERVAL, CHECK_TIMEOUT, FILE);
+    private static final String EUREKA = "gossip.agent.eureka.";
+    private static final List<String> NAMES = List.of(
+            CHECK,
+            CHECK_INTERVAL,
+            CHECK_TIMEOUT,
+            FILE,
+            EUREKA + "enabled",
+            EUREKA + "port",
+            EUREKA + "address",
+            EUREKA + "password",
+            EUREKA + "servers",
+            EUREKA + "warm-up");
 
     private static final ConfigurationPropertyName ROOT = ConfigurationPropertyName.of("gossip.agent");
-    private static final ConfigurationPropertyName EUREKA = ROOT.append("eureka");
 
     private static final Duration SHORTEST = Duration.ofMillis(100);
     private static final Duration LONGEST = Duration.ofHours(1);
@@ -74,11 +85,10 @@ record AgentProperties(
             if (source instanceof IterableConfigurationPropertySource names
                     && !(source.getUnderlyingSource() instanceof SystemEnvironmentPropertySource)) {
                 for (ConfigurationPropertyName name : names) {
-                    if (ROOT.isAncestorOf(name) && !EUREKA.isAncestorOf(name) && !known.contains(name)) {
+                    ConfigurationPropertyName property = name.isLastElementIndexed() ? name.getParent() : name;
+                    if (ROOT.isAncestorOf(name) && !known.contains(property)) {
                         throw new ConfigurationException(
-                                name.toString(),
-                                "unknown",
-                                "one of " + String.join(", ", NAMES) + ", " + EUREKA + ".*");
+                                name.toString(), "unknown", "one of " + String.join(", ", NAMES));
                     }
                 }
             }

@@ -9,6 +9,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.context.properties.source.ConfigurationPropertySources;
 import org.springframework.core.env.SystemEnvironmentPropertySource;
 import org.springframework.mock.env.MockEnvironment;
@@ -65,6 +66,8 @@ class AgentDefaultsTest {
             gossip.agent.file=missing/cluster.json          | gossip.agent.file is 'missing/cluster.json', but must be a regular file
             gossip.agent.file=src                           | gossip.agent.file is 'src', but
             gossip.agent.chek=tcp://localhost:1             | gossip.agent.chek is unknown, but must be one of gossip.agent.check,
+            gossip.agent.eureka.enable=true                 | gossip.agent.eureka.enable is unknown, but
+            gossip.agent.eureka.pasword=SECRET              | gossip.agent.eureka.pasword is unknown, but
             gossip.enabled=false                            | gossip.enabled is false, but must be true
             gossip.agent.check=tcp://localhost:1            | gossip.registration.service-name is missing, but
             """)
@@ -81,6 +84,12 @@ class AgentDefaultsTest {
         assertThatExceptionOfType(ConfigurationException.class)
                 .isThrownBy(() -> defaults(SIDECAR + "tcp://localhost:1 " + property + "=" + value))
                 .withMessageStartingWith(property);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"enabled", "port", "address", "password", "servers", "servers[1]", "warm-up", "warmUp"})
+    void thePropertiesOfTheEurekaServerAreKnown(String name) {
+        assertThat(defaults("gossip.agent.eureka." + name + "=value")).isNotEmpty();
     }
 
     @Test

@@ -7,7 +7,13 @@ import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.ConfigurationProperties;
+import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.context.properties.bind.DefaultValue;
+import org.springframework.boot.convert.ApplicationConversionService;
+import org.springframework.context.annotation.Condition;
+import org.springframework.context.annotation.ConditionContext;
+import org.springframework.core.convert.ConversionException;
+import org.springframework.core.type.AnnotatedTypeMetadata;
 
 /**
  * Settings of the agent as a Eureka server.
@@ -19,7 +25,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param servers URLs of the Eureka servers that are being replaced.
  * @param warmUp How long an agent that finds no other one collects registrations before it answers fetches.
  */
-@ConfigurationProperties(prefix = EurekaProperties.PREFIX, ignoreUnknownFields = false)
+@ConfigurationProperties(EurekaProperties.PREFIX)
 record EurekaProperties(
         boolean enabled,
         @DefaultValue("8761") int port,
@@ -29,6 +35,36 @@ record EurekaProperties(
         @DefaultValue("40s") Duration warmUp) {
 
     static final String PREFIX = "gossip.agent.eureka";
+
+    /** Matches if the stand-in is switched on. Spring Boot's condition takes {@code yes} for false. */
+    static final class Enabled implements Condition {
+        @Override
+        public boolean matches(ConditionContext context, AnnotatedTypeMetadata metadata) {
+            String name = PREFIX + ".enabled";
+            String value = text(Binder.get(context.getEnvironment())
+                    .bind(name, String.class)
+                    .orElse(""));
+            try {
+                return Boolean.TRUE.equals(
+                        ApplicationConversionService.getSharedInstance().convert(value, Boolean.class));
+            } catch (ConversionException e) {
+                throw new ConfigurationException(name, "'" + value + "'", "true or false");
+            }
+        }
+    }
+
+    EurekaProperties {
+        password = password == null ? null : text(password);
+        servers = servers.stream()
+                .map(EurekaProperties::text)
+                .filter(url -> !url.isEmpty())
+                .toList();
+    }
+
+    /** As in the starter, blanks and quotes around a value do not matter. */
+    private static String text(String value) {
+        return value.replaceAll("^[\\s\"']+|[\\s\"']+$", "");
+    }
 
     /** Not done by the constructor, because Spring Boot prints the value that it was binding last. */
     void check() {

@@ -10,11 +10,11 @@ import org.apache.tomcat.util.buf.EncodedSolidusHandling;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.boot.tomcat.servlet.TomcatServletWebServerFactory;
 import org.springframework.boot.web.server.WebServer;
 import org.springframework.context.SmartLifecycle;
+import org.springframework.context.annotation.Conditional;
 import org.springframework.stereotype.Component;
 
 /**
@@ -22,7 +22,7 @@ import org.springframework.stereotype.Component;
  * read-only.
  */
 @Component
-@ConditionalOnBooleanProperty(EurekaProperties.PREFIX + ".enabled")
+@Conditional(EurekaProperties.Enabled.class)
 @EnableConfigurationProperties(EurekaProperties.class)
 final class EurekaServer implements SmartLifecycle {
 

@@ -12,6 +12,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.context.properties.source.MapConfigurationPropertySource;
+import org.springframework.context.annotation.AnnotationConfigApplicationContext;
+import org.springframework.mock.env.MockEnvironment;
 
 class EurekaPropertiesTest {
 
@@ -27,6 +29,44 @@ class EurekaPropertiesTest {
         assertThat(with("enabled", "true").listenAddress()).isEqualTo(InetAddress.getLoopbackAddress());
         assertThat(with("password", "secret").listenAddress()).isNull();
         assertThat(with("password", "secret").toString()).doesNotContain("secret");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"it's", "it's\n", " \"it's\" "})
+    void blanksAndQuotesAroundThePasswordDoNotMatter(String password) {
+        assertThat(with("password", password).password()).isEqualTo("it's");
+    }
+
+    @Test
+    void blanksQuotesAndEmptyEntriesAmongTheServersDoNotMatter() {
+        assertThat(with("servers", "\"http://a/eureka/, ,http://b/eureka/,\"").servers())
+                .containsExactly("http://a/eureka/", "http://b/eureka/");
+    }
+
+    @Test
+    void anEmptyAddressMeansTheDefault() {
+        assertThat(with("address", "").address()).isNull();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, true", "yes, true", "ON, true", "'\"true\"', true", "false, false", "off, false", "'', false"})
+    void theSwitchHasTheSpellingsOfAnyOther(String value, boolean on) {
+        assertThat(hasServer(value)).isEqualTo(on);
+    }
+
+    @Test
+    void namesASwitchThatIsNeitherOnNorOff() {
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> hasServer("ture"))
+                .withMessageContaining("gossip.agent.eureka.enabled is 'ture'");
+    }
+
+    private static boolean hasServer(String enabled) {
+        try (AnnotationConfigApplicationContext context = new AnnotationConfigApplicationContext()) {
+            context.setEnvironment(new MockEnvironment().withProperty("gossip.agent.eureka.enabled", enabled));
+            context.register(EurekaServer.class);
+            return context.containsBeanDefinition("eurekaServer");
+        }
     }
 
     @ParameterizedTest
