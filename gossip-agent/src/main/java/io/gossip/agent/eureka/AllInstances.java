@@ -5,15 +5,22 @@ import io.gossip.agent.eureka.Instance.Port;
 import io.gossip.agent.eureka.Instance.Status;
 import io.gossip.discovery.Catalog;
 import io.gossip.discovery.ServiceInstance;
+import io.gossip.spring.boot.internal.SelfReport;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 
 /** What Eureka clients see: the instances of the old servers, the agents and the members, each once. */
 record AllInstances(List<Instance> onOldServers, List<Instance> leased, Catalog catalog) {
+
+    /** A client with both starters would add these to a member's metadata from its copy, long after their end. */
+    private static final Set<String> PASSING_REPORTS =
+            Set.of(SelfReport.UNHEALTHY, SelfReport.FAILING, SelfReport.WARMTH);
 
     /** An application with both starters is listed as it has registered itself, unless that is about to end. */
     Map<Key, Instance> byKey() {
@@ -27,13 +34,44 @@ record AllInstances(List<Instance> onOldServers, List<Instance> leased, Catalog 
                 registered.add(endpoint(instance.service(), instance.ipAddr(), instance.calledPort()));
             }
         }
-        catalog.services().stream()
+        List<ServiceInstance> members = catalog.services().stream()
                 .flatMap(service -> catalog.instances(service).stream())
                 .filter(offered -> !offered.member().isEmpty()) // the others are the leases
                 .filter(offered -> !registered.contains(endpoint(offered.service(), offered.host(), offered.port())))
-                .map(AllInstances::convert)
+                .toList();
+        Set<String> mostlyUnhealthy = mostlyUnhealthy(all.values(), members);
+        members.stream()
+                .map(offered -> convert(offered, status(offered, mostlyUnhealthy)))
                 .forEach(instance -> all.put(instance.key(), instance));
         return all;
+    }
+
+    /** Eureka clients do not read what a member reports, but they call no instance that is not up. */
+    private static Status status(ServiceInstance offered, Set<String> mostlyUnhealthy) {
+        SelfReport report = SelfReport.of(offered.metadata());
+        if (report.hintedOnly()) {
+            return Status.OUT_OF_SERVICE;
+        }
+        return report.unhealthy() && !mostlyUnhealthy.contains(offered.service()) ? Status.DOWN : Status.UP;
+    }
+
+    /**
+     * The services in which more than half of the instances are unhealthy. A client keeps its list until the next fetch,
+     * and would not notice that it overloads the rest.
+     */
+    private static Set<String> mostlyUnhealthy(Collection<Instance> registered, List<ServiceInstance> members) {
+        Map<String, Integer> surplus = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+        registered.stream()
+                .filter(instance -> instance.status() == Status.UP)
+                .forEach(instance -> surplus.merge(instance.service(), -1, Integer::sum));
+        for (ServiceInstance offered : members) {
+            SelfReport report = SelfReport.of(offered.metadata());
+            if (!report.hintedOnly()) {
+                surplus.merge(offered.service(), report.unhealthy() ? 1 : -1, Integer::sum);
+            }
+        }
+        surplus.values().removeIf(unhealthy -> unhealthy <= 0);
+        return surplus.keySet();
     }
 
     private static String endpoint(String service, String host, int port) {
@@ -41,8 +79,9 @@ record AllInstances(List<Instance> onOldServers, List<Instance> leased, Catalog 
     }
 
     /** Spring Boot Admin needs the URL of the health check. */
-    private static Instance convert(ServiceInstance offered) {
-        Map<String, String> metadata = offered.metadata();
+    private static Instance convert(ServiceInstance offered, Status status) {
+        Map<String, String> metadata = new HashMap<>(offered.metadata());
+        metadata.keySet().removeAll(PASSING_REPORTS);
         String scheme = offered.secure() ? "https" : "http";
         String host = inUrl(offered.host());
         String management = metadata.getOrDefault("management.scheme", scheme) + "://"
@@ -70,7 +109,7 @@ record AllInstances(List<Instance> onOldServers, List<Instance> leased, Catalog 
                 Instance.DEFAULT_RENEWAL_SECONDS,
                 Instance.DEFAULT_LEASE_SECONDS,
                 0,
-                Status.UP,
+                status,
                 Status.UNKNOWN,
                 metadata);
     }
