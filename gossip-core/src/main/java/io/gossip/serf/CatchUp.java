@@ -8,6 +8,7 @@ import io.gossip.wire.Address;
 import io.gossip.wire.Bytes;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
@@ -28,6 +29,9 @@ final class CatchUp {
 
     /** How many events one stream carries. Repeated ones carry fewer and fewer, so that slow listeners can confirm them in time. */
     private static final int MOST_IN_STREAM = 256;
+
+    /** How many members may have a stream to confirm, which limits the connections when a part of a large cluster falls silent. */
+    private static final int MOST_AT_ONCE = 256;
 
     /** How many events are kept for a member. */
     static final int MOST_MISSED = 4096;
@@ -173,16 +177,29 @@ final class CatchUp {
         return true;
     }
 
-    /** Sends all members what they have missed. */
+    /** Sends members what they have missed. If too many wait for that, those go first that have had the fewest streams. */
     void sendAll() {
-        List.copyOf(behind.keySet()).forEach(this::send);
+        long now = loop.nanoTime();
+        List<Map.Entry<String, Missed>> due = new ArrayList<>(behind.entrySet());
+        due.removeIf(member -> isBusy(member.getValue(), now));
+        int room = MOST_AT_ONCE - (behind.size() - due.size());
+        due.stream()
+                .sorted(Comparator.comparingInt(member -> member.getValue().streams))
+                .limit(Math.max(0, room))
+                .map(Map.Entry::getKey)
+                .toList()
+                .forEach(this::send);
+    }
+
+    private boolean isBusy(Missed missed, long now) {
+        return missed.streamed > 0 && now - missed.streamNanos < streamLimitNanos;
     }
 
     /** Sends a member what it has missed, unless it is still busy with an earlier stream. */
     void send(String member) {
         Missed missed = behind.get(member);
         long now = loop.nanoTime();
-        if (missed == null || (missed.streamed > 0 && now - missed.streamNanos < streamLimitNanos)) {
+        if (missed == null || isBusy(missed, now)) {
             return;
         }
         if (missed.streams == MOST_STREAMS) {

@@ -4,7 +4,6 @@ import io.gossip.memberlist.MemberlistNode;
 import io.gossip.runtime.EventLoop;
 import io.gossip.runtime.LogLimiter;
 import io.gossip.runtime.Timer;
-import io.gossip.wire.Address;
 import io.gossip.wire.Bytes;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -34,24 +33,13 @@ import org.jspecify.annotations.Nullable;
 final class DirectBroadcasts {
 
     /** In larger clusters, gossip shares the work among the nodes. */
-    static final int MOST_MEMBERS = 256;
-
-    /** How many packets may be unconfirmed: few enough for the receive buffers of the operating system. */
-    private static final int MOST_PACKETS = 256;
+    private static final int MOST_MEMBERS = 2_048;
 
     /** How long messages are kept for members that have just joined, and that this node had not heard of. */
     private static final int INTERVALS_FOR_NEWCOMERS = 10;
 
     /** How many messages may be on their way over streams because they are too long for a batch in a packet. */
     private static final int MOST_LONG = 256;
-
-    /**
-     * How events reach the members.
-     *
-     * @param direct whether the members are few enough, and can send confirmations to this node
-     * @param agents the addresses of the members that read no batches
-     */
-    record Route(boolean direct, List<Address> agents) {}
 
     private final String selfName;
     private final EventLoop loop;
@@ -68,6 +56,7 @@ final class DirectBroadcasts {
     private final Runnable onRoom;
     private final int overhead;
     private final CatchUp catchUp;
+    private final Slices slices;
 
     /** The other members that read no batches. */
     private final Set<MemberRow> agents;
@@ -104,6 +93,7 @@ final class DirectBroadcasts {
         this.intervalNanos = config.memberlist().gossip().interval().toNanos();
         this.longestLead = (long) config.eventBuffer() * UserEvents.LONGER / 4;
         this.agents = members.select(row -> members.isPresentOther(row) && !Batch.isReadBy(row), new LinkedHashSet<>());
+        this.slices = new Slices(loop);
         this.busy = busy;
         this.onRoom = onRoom;
         this.overhead = Batch.overhead(selfName);
@@ -116,18 +106,13 @@ final class DirectBroadcasts {
         memberlist = node;
     }
 
-    /** How events reach the current members. */
-    Route route() {
-        return new Route(
-                isDirect(), agents.stream().map(row -> row.node().address()).toList());
-    }
-
     /** Whether some members confirm nothing, so that events need gossip. */
     boolean needsGossip() {
         return !isDirect() || !agents.isEmpty();
     }
 
-    private boolean isDirect() {
+    /** Whether the members are few enough, and can send confirmations to this node. */
+    boolean isDirect() {
         MemberRow self = members.get(selfName);
         boolean secret = self != null && self.secret; // confirmations would go to the node that has the name
         return intervalNanos > 0 && !secret && members.presentOthers() <= MOST_MEMBERS;
@@ -138,7 +123,7 @@ final class DirectBroadcasts {
         if (!inFlight.isEmpty() && time - inFlight.values().iterator().next().time >= longestLead) {
             return false;
         }
-        return inFlight.size() < Math.max(1, MOST_PACKETS / Math.max(1, members.size()))
+        return inFlight.size() < Math.max(1, Slices.MOST_PACKETS / Math.max(1, members.size()))
                 && longOnes < MOST_LONG
                 && catchUp.hasRoom();
     }
@@ -149,8 +134,8 @@ final class DirectBroadcasts {
      * @param time its Lamport time
      * @param finished receives null when all live members that read batches have it; or why one does not have it
      */
-    void add(Route route, long time, Bytes message, Consumer<@Nullable String> finished) {
-        route.agents.forEach(agent -> node().sendBestEffort(agent, message));
+    void add(long time, Bytes message, Consumer<@Nullable String> finished) {
+        slices.send(List.copyOf(agents), agent -> send(agent, message));
         int room = node().longestMessage() - overhead;
         int length = Batch.length(message);
         if (length > room) {
@@ -178,10 +163,9 @@ final class DirectBroadcasts {
             loop.execute(onRoom); // it may send further events, which changes the lists in use here
         });
         remember(sent);
-        List<String> receivers = known.stream().filter(members::isPresent).toList();
-        receivers.forEach(name -> catchUp.add(name, sent));
+        known.stream().filter(members::isPresent).forEach(name -> catchUp.add(name, sent));
         sent.completeIfConfirmed();
-        receivers.forEach(catchUp::send);
+        catchUp.sendAll();
         checkLater();
     }
 
@@ -206,7 +190,7 @@ final class DirectBroadcasts {
     void confirm(Batch batch, long oldest) {
         MemberRow author = members.get(batch.from());
         if (author != null) {
-            node().sendBestEffort(author.node().address(), new BatchReceipt(selfName, batch.number(), oldest).encode());
+            send(author, new BatchReceipt(selfName, batch.number(), oldest).encode());
         }
     }
 
@@ -233,6 +217,7 @@ final class DirectBroadcasts {
 
     void close() {
         closed = true;
+        slices.close();
         if (check != null) {
             check.cancel();
         }
@@ -247,7 +232,7 @@ final class DirectBroadcasts {
         nextLength = 0;
         remember(sent);
         long number = ++lastNumber;
-        List<Address> receivers = new ArrayList<>();
+        List<MemberRow> receivers = new ArrayList<>();
         for (String name : known) {
             MemberRow row = members.get(name);
             if (row == null || row.isGone()) {
@@ -257,7 +242,7 @@ final class DirectBroadcasts {
                 catchUp.add(name, sent);
             } else {
                 sent.unconfirmed.add(name);
-                receivers.add(row.node().address());
+                receivers.add(row);
             }
         }
         if (receivers.isEmpty()) {
@@ -267,7 +252,11 @@ final class DirectBroadcasts {
         }
         checkLater();
         Bytes packet = new Batch(selfName, number, sent.messages).encode();
-        receivers.forEach(address -> node().sendBestEffort(address, packet));
+        slices.send(receivers, receiver -> send(receiver, packet));
+    }
+
+    private void send(MemberRow receiver, Bytes message) {
+        node().sendBestEffort(receiver.node().address(), message);
     }
 
     private void checkLater() {

@@ -21,6 +21,9 @@ final class IncomingBatches {
     /** How many bytes of events may wait, apart from the batch that is next. */
     private static final int MOST_BYTES = 4 << 20;
 
+    /** How many batches may wait. */
+    private static final int MOST_AUTHORS = 256;
+
     private record Event(UserEventMessage message, Bytes encoded) {}
 
     private record Waiting(Batch batch, Queue<Event> events, int bytes) {}
@@ -52,7 +55,7 @@ final class IncomingBatches {
         Waiting arrived = decode(batch);
         remove(batch.from());
         if (waiting.isEmpty()
-                || (waiting.size() < DirectBroadcasts.MOST_MEMBERS && waitingBytes + arrived.bytes <= MOST_BYTES)) {
+                || (waiting.size() < MOST_AUTHORS && waitingBytes + arrived.bytes <= MOST_BYTES)) {
             waiting.put(batch.from(), arrived);
             waitingBytes += arrived.bytes;
         }

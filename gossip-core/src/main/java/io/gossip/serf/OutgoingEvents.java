@@ -108,8 +108,7 @@ final class OutgoingEvents {
         if (waiting.isEmpty() || pausing) {
             return;
         }
-        DirectBroadcasts.Route route = direct.route();
-        boolean directly = route.direct();
+        boolean directly = direct.isDirect();
         boolean byGossip = direct.needsGossip();
         while (!waiting.isEmpty() && !pausing) {
             if (busy.getAsBoolean()) {
@@ -128,7 +127,7 @@ final class OutgoingEvents {
             Bytes message = events.create(event.name, event.payload, event.coalesce);
             Consumer<@Nullable String> sent = directly && byGossip ? new Both(event.sent) : event.sent;
             if (directly) {
-                direct.add(route, time, message, sent);
+                direct.add(time, message, sent);
             }
             if (byGossip) {
                 gossip(node, message, sent);

@@ -77,7 +77,7 @@ final class OutgoingQueries {
             throw new IllegalArgumentException("query '" + query.name() + "' does not fit into a packet");
         }
         boolean isVote = query.name().equals(NameVote.QUERY);
-        if (!isVote && addressed.size() <= DirectBroadcasts.MOST_MEMBERS) {
+        if (!isVote && addressed.size() <= Slices.MOST_PACKETS) {
             // Gossip takes several steps. It also reaches members that miss this packet, and the other node in a vote.
             addressed.stream()
                     .map(members::get)

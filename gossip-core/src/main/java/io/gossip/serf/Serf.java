@@ -488,7 +488,7 @@ public final class Serf implements AutoCloseable {
      * @param name the event's name
      * @param payload the event's data, possibly empty. Name and data must fit into a packet together, which leaves about 1,300 bytes
      * @return completes when all members have confirmed the event, apart from those that have left or failed. Go's serf agents confirm
-     *     nothing, nor do the members of a cluster of more than 256; for them, it must have been gossiped often enough. Fails with a
+     *     nothing, nor do the members of a cluster of more than 2,048; for them, it must have been gossiped often enough. Fails with a
      *     {@link TimeoutException} if it was not, or if a live member does not get it, because it confirms nothing for a minute, lacks
      *     4,096 other events, has received too many newer ones, or has too many waiting for a listener; the message names the member,
      *     and others may have the event. Fails with an {@link IllegalArgumentException} if it is too long, with a

@@ -41,6 +41,37 @@ class DirectBroadcastsTest {
     }
 
     @Test
+    void aBurstReachesThreeHundredMembersAsQuickly() {
+        Serf author = cluster.start("author", 1);
+        List<Serf> members = new ArrayList<>();
+        for (int i = 0; i < 300; i++) {
+            // Without gossip and push/pulls of their own they know little of each other, which keeps the test short.
+            String name = "node-" + i;
+            members.add(cluster.start(
+                    name,
+                    "10.1." + i / 200 + "." + (1 + i % 200),
+                    List.of(),
+                    settings -> settings.memberlist(MemberlistConfig.lan(name)
+                            .gossipInterval(Duration.ZERO)
+                            .pushPullInterval(Duration.ZERO)
+                            .seeds(List.of("10.0.0.1"))
+                            .build())));
+            cluster.time.advance(Duration.ofMillis(1)); // a seed answers 127 joins at a time
+        }
+        cluster.time.advance(Duration.ofMillis(200));
+        assertThat(author.members()).hasSize(301);
+        int[] deliveries = new int[1];
+        members.forEach(member -> member.onEvent(event -> deliveries[0]++));
+
+        List<CompletableFuture<Void>> sent = IntStream.range(0, 300)
+                .mapToObj(i -> author.sendEvent("e" + i, Bytes.of(new byte[100])))
+                .toList();
+        cluster.time.advance(Duration.ofMillis(500));
+        assertThat(deliveries[0]).isEqualTo(300 * 300);
+        assertAllSucceeded(sent);
+    }
+
+    @Test
     void nothingIsLostIfPacketsAre() {
         start(5);
         cluster.net.setLoss(0.2);
