@@ -374,6 +374,43 @@ public final class MemberlistNode {
     }
 
     /**
+     * Sends a member several user messages in one packet, unless they do not fit. <b>Internal:</b> this method may change
+     * or disappear in any release.
+     *
+     * @param member its name; ignored if it is unknown
+     * @param payloads the messages
+     */
+    public void sendTogether(String member, List<Bytes> payloads) {
+        sendAlone(member, payloads.stream().<Message>map(Message.User::new).toList());
+    }
+
+    /**
+     * Sends a member what this node gossips about itself: its announcement, or that it has left. A node with a
+     * certificate sends no announcement, because all receivers would ask it for chains and keys at once.
+     * <b>Internal:</b> this method may change or disappear in any release.
+     *
+     * @param member its name; ignored if it is unknown
+     */
+    public void sendOwnState(String member) {
+        MemberEntry self = parts.membership.self();
+        if (self.secret) {
+            return;
+        }
+        if (parts.membership.hasLeft()) {
+            sendAlone(member, List.of(new Message.Dead(self.incarnation, self.name, self.name)));
+        } else if (!environment.transport().hasCertificate()) {
+            sendAlone(member, List.of(parts.membership.proofs().forGossip(self.announcement())));
+        }
+    }
+
+    private void sendAlone(String member, List<Message> messages) {
+        MemberEntry to = parts.table.get(member);
+        if (to != null) {
+            parts.sender.sendAlone(messages, to.address.socketAddress(), to.versions, PacketSender.NO_LISTENER);
+        }
+    }
+
+    /**
      * Sends a user message over its own stream, for messages that must not get lost or do not fit into a packet.
      *
      * @param to the address to send it to

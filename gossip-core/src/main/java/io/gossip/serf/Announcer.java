@@ -2,8 +2,9 @@ package io.gossip.serf;
 
 import io.gossip.runtime.EventLoop;
 import io.gossip.runtime.Timer;
+import io.gossip.wire.Bytes;
+import java.util.ArrayList;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -12,13 +13,18 @@ final class Announcer {
 
     private static final Logger log = LoggerFactory.getLogger(Announcer.class);
 
+    /** How many gossip intervals a leave that all members have confirmed waits for gossip, which may reach nodes that are just joining. */
+    private static final int INTERVALS_IF_CONFIRMED = 5;
+
     private final String selfName;
     private final EventLoop loop;
     private final long timeoutNanos;
+    private final long confirmedNanos;
     private final LamportClock clock;
     private final Members members;
     private final MemberLifecycle lifecycle;
     private final Broadcasts broadcasts;
+    private final OwnNews ownNews;
 
     Announcer(
             EventLoop loop,
@@ -26,14 +32,18 @@ final class Announcer {
             LamportClock clock,
             Members members,
             MemberLifecycle lifecycle,
-            Broadcasts broadcasts) {
+            Broadcasts broadcasts,
+            OwnNews ownNews) {
         this.selfName = config.memberlist().name();
         this.loop = loop;
         this.timeoutNanos = config.broadcastTimeout().toNanos();
+        this.confirmedNanos =
+                INTERVALS_IF_CONFIRMED * config.memberlist().gossip().interval().toNanos();
         this.clock = clock;
         this.members = members;
         this.lifecycle = lifecycle;
         this.broadcasts = broadcasts;
+        this.ownNews = ownNews;
     }
 
     /** Announces that this node has joined, or refutes that it leaves. */
@@ -44,12 +54,26 @@ final class Announcer {
     }
 
     /**
-     * Announces that a node leaves, or declares it gone.
+     * Declares that a node is gone.
      *
      * @param done called when the message has been sent often enough, at once if there is no other member, and at the latest after the
      *     broadcast timeout
      */
     void announceLeave(String name, boolean prune, Runnable done) {
+        announceLeave(name, prune, false, done);
+    }
+
+    /**
+     * Announces that this node leaves.
+     *
+     * @param done called when the members have confirmed it and it has been gossiped, at once if there is no other member, and at the latest
+     *     after the broadcast timeout
+     */
+    void announceOwnLeave(Runnable done) {
+        announceLeave(selfName, false, true, done);
+    }
+
+    private void announceLeave(String name, boolean prune, boolean directly, Runnable done) {
         LeaveIntent intent = new LeaveIntent(clock.time(), name, prune);
         clock.increment();
         // Must be read before the intent is applied: if it is about the only other member, that member must get it to
@@ -60,41 +84,57 @@ final class Announcer {
             done.run();
             return;
         }
-        Wait wait = new Wait(done);
-        if (broadcasts.add(Broadcasts.Kind.INTENT, intent.encode(), wait::over)) {
-            wait.limit(name);
+        Wait wait = new Wait(directly ? 2 : 1, done);
+        Bytes message = intent.encode();
+        if (broadcasts.add(Broadcasts.Kind.INTENT, message, wait::wayEnded)) {
+            wait.limit(
+                    timeoutNanos,
+                    () -> log.warn("Timed out announcing that {} leaves; some members may not know it yet", name));
+            if (directly) {
+                ownNews.leave(message, knownToAll -> {
+                    if (knownToAll) {
+                        wait.limit(confirmedNanos, () -> {});
+                    }
+                    wait.wayEnded();
+                });
+            }
         } else {
             log.warn("Cannot announce that {} leaves: the name is too long for a packet", name);
             wait.over();
         }
     }
 
-    /** Waits until the message has been sent often enough or the timeout has passed. */
+    /** Waits until the message has been sent in each of its ways, or until the first of its time limits. */
     private final class Wait {
-
         private final Runnable done;
-        private @Nullable Timer timeout;
+        private final List<Timer> limits = new ArrayList<>();
+        private int ways;
         private boolean over;
 
-        Wait(Runnable done) {
+        Wait(int ways, Runnable done) {
+            this.ways = ways;
             this.done = done;
         }
 
-        void limit(String name) {
+        void limit(long nanos, Runnable expired) {
             if (!over) {
-                timeout = loop.schedule(timeoutNanos, () -> {
-                    log.warn("Timed out announcing that {} leaves; some members may not know it yet", name);
+                limits.add(loop.schedule(nanos, () -> {
+                    expired.run();
                     over();
-                });
+                }));
+            }
+        }
+
+        void wayEnded() {
+            if (--ways == 0) {
+                over();
             }
         }
 
         void over() {
             if (!over) {
                 over = true;
-                if (timeout != null) {
-                    timeout.cancel();
-                }
+                limits.forEach(Timer::cancel);
                 done.run();
             }
         }

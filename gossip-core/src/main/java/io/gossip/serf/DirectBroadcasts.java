@@ -172,7 +172,7 @@ final class DirectBroadcasts {
     private void remember(Delivery sent) {
         sent.sentNanos = loop.nanoTime();
         if (recent.isEmpty()) {
-            known = readers();
+            known = namesOfReaders();
         }
         recent.add(sent);
     }
@@ -255,6 +255,18 @@ final class DirectBroadcasts {
         slices.send(receivers, receiver -> send(receiver, packet));
     }
 
+    /** Sends members one packet with several messages. */
+    void send(List<MemberRow> receivers, List<Bytes> messages) {
+        slices.send(receivers, receiver -> node().sendTogether(receiver.name, messages));
+    }
+
+    /** Sends members what this node gossips about itself, if they are few enough. */
+    void sendOwnState(List<MemberRow> receivers) {
+        if (isDirect()) {
+            slices.send(receivers, receiver -> node().sendOwnState(receiver.name));
+        }
+    }
+
     private void send(MemberRow receiver, Bytes message) {
         node().sendBestEffort(receiver.node().address(), message);
     }
@@ -281,7 +293,7 @@ final class DirectBroadcasts {
             sent.unconfirmed.clear();
             sent.completeIfConfirmed();
         }
-        Set<String> readers = readers();
+        Set<String> readers = namesOfReaders();
         for (String name : readers) {
             if (!known.contains(name)) {
                 recent.forEach(sent -> catchUp.add(name, sent));
@@ -295,15 +307,17 @@ final class DirectBroadcasts {
         onRoom.run();
     }
 
-    /** The names of the members that read batches. */
-    private Set<String> readers() {
-        Set<String> readers = new HashSet<>();
-        for (MemberRow row : members.rows()) {
-            if (members.isPresentOther(row) && Batch.isReadBy(row)) {
-                readers.add(row.name);
-            }
-        }
-        return readers;
+    /** The other members that read batches. */
+    List<MemberRow> readers() {
+        return members.rows().stream()
+                .filter(row -> members.isPresentOther(row) && Batch.isReadBy(row))
+                .toList();
+    }
+
+    private Set<String> namesOfReaders() {
+        Set<String> names = new HashSet<>();
+        readers().forEach(row -> names.add(row.name));
+        return names;
     }
 
     private MemberlistNode node() {

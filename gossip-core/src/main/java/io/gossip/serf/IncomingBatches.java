@@ -52,10 +52,13 @@ final class IncomingBatches {
      * @throws WireException if it contains anything but valid events; all of it is then ignored
      */
     void receive(Batch batch) throws WireException {
+        if (batch.messages().isEmpty()) {
+            direct.confirm(batch, events.keptSince()); // it belongs to a leave, which does not wait for listeners
+            return;
+        }
         Waiting arrived = decode(batch);
         remove(batch.from());
-        if (waiting.isEmpty()
-                || (waiting.size() < MOST_AUTHORS && waitingBytes + arrived.bytes <= MOST_BYTES)) {
+        if (waiting.isEmpty() || (waiting.size() < MOST_AUTHORS && waitingBytes + arrived.bytes <= MOST_BYTES)) {
             waiting.put(batch.from(), arrived);
             waitingBytes += arrived.bytes;
         }

@@ -62,6 +62,7 @@ final class MemberLifecycle implements EventDelegate {
     private final Consumer<String> onLeft;
     private final CutOffCheck cutOffCheck;
     private final Runnable flapped;
+    private Consumer<MemberRow> onJoined = row -> {};
 
     /**
      * Creates the rules for one node.
@@ -114,6 +115,11 @@ final class MemberLifecycle implements EventDelegate {
         this.flapped = flapped;
     }
 
+    /** Sets what is called when a node has become a member or returned. */
+    void onJoined(Consumer<MemberRow> follower) {
+        onJoined = follower;
+    }
+
     /** memberlist: a node became a member or returned (6.2). */
     @Override
     public void joined(Node node) {
@@ -144,6 +150,7 @@ final class MemberLifecycle implements EventDelegate {
             log.debug("Member joined: {} {}", Printable.of(node.name()), node.address());
         }
         cutOffCheck.joined(row);
+        onJoined.accept(row);
         emit(MemberEvent.Type.JOIN, row);
     }
 

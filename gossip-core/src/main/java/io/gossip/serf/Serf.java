@@ -742,8 +742,8 @@ public final class Serf implements AutoCloseable {
     }
 
     /**
-     * Announces that this node leaves, and waits until the other members should know (section 6.8). The node still answers until it is shut
-     * down, but cannot join again.
+     * Announces that this node leaves, and waits until the other members have confirmed it or should know by gossip (section 6.8). The node
+     * still answers until it is shut down, but cannot join again.
      *
      * @return completes when the other members should know, also if this node has left or is leaving already; fails with an
      *     {@link IllegalStateException} if this node is closed before that

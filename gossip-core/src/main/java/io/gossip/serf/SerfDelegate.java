@@ -37,6 +37,7 @@ final class SerfDelegate implements NodeDelegate {
     private final Broadcasts broadcasts;
     private final DirectBroadcasts direct;
     private final IncomingBatches batches;
+    private final OwnNews ownNews;
     private final BiConsumer<Address, Bytes> sender;
     private final Supplier<MemberlistMetrics> metrics;
 
@@ -65,6 +66,7 @@ final class SerfDelegate implements NodeDelegate {
             Broadcasts broadcasts,
             DirectBroadcasts direct,
             IncomingBatches batches,
+            OwnNews ownNews,
             BiConsumer<Address, Bytes> sender,
             Supplier<MemberlistMetrics> metrics) {
         this.meta = meta;
@@ -77,6 +79,7 @@ final class SerfDelegate implements NodeDelegate {
         this.broadcasts = broadcasts;
         this.direct = direct;
         this.batches = batches;
+        this.ownNews = ownNews;
         this.sender = sender;
         this.metrics = metrics;
     }
@@ -125,7 +128,11 @@ final class SerfDelegate implements NodeDelegate {
         } else if (message instanceof Batch batch) {
             batches.receive(batch);
         } else if (message instanceof BatchReceipt receipt) {
-            direct.confirmed(receipt);
+            if (receipt.number() == OwnNews.LEAVE) {
+                ownNews.confirmed(receipt.from());
+            } else {
+                direct.confirmed(receipt);
+            }
         }
     }
 

@@ -52,6 +52,7 @@ public final class SerfNode {
     private final Broadcasts broadcasts;
     private final MemberLifecycle lifecycle;
     private final Announcer announcer;
+    private final OwnNews ownNews;
     private final SerfDelegate delegate;
     private final MemberlistNode memberlist;
     private final LeaveCheck leaveCheck;
@@ -110,7 +111,6 @@ public final class SerfNode {
                 this::dismiss,
                 cutOffCheck,
                 () -> metrics().memberFlapped());
-        this.announcer = new Announcer(loop, config, clock, members, lifecycle, broadcasts);
         this.recorder = new Recorder(config.snapshotFile(), outbox);
         this.userEvents = new UserEvents(config.eventBuffer(), limiter, listeners.events::admits, this::received);
         RandomGenerator random = environment.random();
@@ -139,6 +139,9 @@ public final class SerfNode {
         this.outgoingEvents =
                 new OutgoingEvents(loop, userEvents, this::eventsMustWait, direct, broadcasts, config.maxQueueDepth());
         this.batches = new IncomingBatches(loop, userEvents, direct, broadcasts);
+        this.ownNews = new OwnNews(config, loop, members, direct);
+        this.announcer = new Announcer(loop, config, clock, members, lifecycle, broadcasts, ownNews);
+        lifecycle.onJoined(ownNews::joined);
         this.delegate = new SerfDelegate(
                 () -> tags,
                 clock,
@@ -150,6 +153,7 @@ public final class SerfNode {
                 broadcasts,
                 direct,
                 batches,
+                ownNews,
                 outgoingQueries::send,
                 this::metrics);
         this.memberlist = MemberlistNode.withDispatchedFilters(
@@ -429,6 +433,7 @@ public final class SerfNode {
         try {
             memberlist.updateMeta(config.broadcastTimeout(), done);
             views.announced(memberlist.metrics());
+            ownNews.announce(memberlist);
         } catch (ConfigurationException e) {
             tags = before;
             throw e;
@@ -504,7 +509,7 @@ public final class SerfNode {
             return;
         }
         boolean alone = !members.othersPresent();
-        announcer.announceLeave(config.memberlist().name(), false, () -> {
+        announcer.announceOwnLeave(() -> {
             if (state != SerfState.LEAVING) {
                 return;
             }
@@ -513,6 +518,7 @@ public final class SerfNode {
                 long answerNanos = alone ? 0 : config.leavePropagateDelay().toNanos();
                 loop.schedule(answerNanos, this::hasLeft);
             });
+            ownNews.left();
         });
     }
 
@@ -534,6 +540,7 @@ public final class SerfNode {
         timers.values().forEach(Timer::cancel);
         pendingQueries.close();
         direct.close();
+        ownNews.close();
         batches.close();
         runAll(awaitLeft);
         memberlist.shutdown(() -> {
@@ -570,6 +577,7 @@ public final class SerfNode {
     private void announceJoin() {
         if (state == SerfState.ALIVE && nameVote.lost() == null) {
             announcer.announceJoin();
+            ownNews.announce(memberlist);
         }
     }
 

@@ -160,8 +160,11 @@ class SerfClusterTest {
         cluster.time.advance(Duration.ofMillis(millisBetween));
         b.leave();
         cluster.time.advance(Duration.ofSeconds(20));
-        assertThat(cluster.events("a")).endsWith("LEAVE a", "LEAVE b").doesNotContain("FAILED b");
-        assertThat(cluster.events("c")).endsWith("LEAVE a", "LEAVE b").doesNotContain("FAILED b");
+        for (String observer : List.of("a", "c")) {
+            assertThat(cluster.events(observer))
+                    .filteredOn(event -> !event.startsWith("JOIN"))
+                    .containsExactlyInAnyOrder("LEAVE a", "LEAVE b");
+        }
     }
 
     @Test

@@ -47,6 +47,7 @@ class SerfDelegateTest {
             broadcasts,
             direct,
             new IncomingBatches(rig.loop, userEvents, direct, broadcasts),
+            new OwnNews(rig.config, rig.loop, rig.members, direct),
             (to, message) -> sent.add(to + " " + hex(message)),
             () -> MemberlistMetrics.NONE);
 

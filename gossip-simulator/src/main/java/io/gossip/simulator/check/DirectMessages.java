@@ -8,6 +8,7 @@ import io.gossip.wire.Message.Dead;
 import io.gossip.wire.Message.Ping;
 import io.gossip.wire.Message.Suspect;
 import io.gossip.wire.NodeState;
+import java.net.InetSocketAddress;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -18,6 +19,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Recognizes news that a process sends to a single node and for a reason, instead of gossiping it: each reason allows it once. */
 final class DirectMessages {
+
+    private record Told(InetSocketAddress receiver, Message news) {}
 
     private static final long ROUNDING = 1_000_000;
 
@@ -34,6 +37,8 @@ final class DirectMessages {
 
     /** The last death after which the process told another node with the same name, by name. */
     private final Map<String, Belief> succeeded = new HashMap<>();
+
+    private final Set<Told> told = new HashSet<>();
 
     DirectMessages(Witness witness, Consumer<String> coverage) {
         this.witness = witness;
@@ -55,9 +60,18 @@ final class DirectMessages {
         } else if (messages.size() == 2 && first instanceof Suspect question && messages.get(1) instanceof Ping) {
             return mail.isLate() || isLastQuestion(question);
         } else if (messages.size() == 1 && first instanceof Alive answer) {
-            return mail.isLate() || isCorrection(mail, answer);
+            return mail.isLate() || isCorrection(mail, answer) || isOwnNews(mail, answer.node(), answer);
+        } else if (messages.size() == 1 && first instanceof Dead leave && leave.isLeave()) {
+            return isOwnNews(mail, leave.node(), leave);
         }
         return messages.size() == 1 && first instanceof Suspect objection && isObjection(mail, objection);
+    }
+
+    /** A process with Serf sends each of its own announcements, and that it has left, once to each member. */
+    private boolean isOwnNews(Mail mail, String node, Message message) {
+        return node.equals(witness.name())
+                && witness.life().serf().isPresent()
+                && told.add(new Told(mail.packet().to(), message));
     }
 
     /** Before it declares a suspect dead, a process asks another node once, when there is just enough time for an answer. */

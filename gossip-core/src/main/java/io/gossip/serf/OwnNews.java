@@ -1,0 +1,170 @@
+package io.gossip.serf;
+
+import io.gossip.memberlist.MemberlistNode;
+import io.gossip.runtime.EventLoop;
+import io.gossip.runtime.Timer;
+import io.gossip.wire.Bytes;
+import java.time.Duration;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Sends the news that this node has joined, has new tags or leaves straight to every member that reads {@linkplain Batch batches} (serf
+ * protocol reference, section 3.12). In a deployment, gossip has more news than its packets can carry, and takes many seconds.
+ *
+ * <p>The messages are those that are gossiped as well, so a lost packet costs time and nothing else. Members confirm a leave, because this
+ * node should serve them until they know.
+ */
+final class OwnNews {
+
+    /** The number of the empty batch that asks for the confirmation of a leave. No batch of events has it. */
+    static final long LEAVE = 0;
+
+    /** How often a leave is sent. The waits after that are 1, 2, 3 and 4 gossip intervals: two seconds on a local network. */
+    private static final int ATTEMPTS = 4;
+
+    /** How many announcements may follow each other without a pause. */
+    private static final int BURST = 4;
+
+    /** The pause that each receiver costs, so that members get at most a hundred packets a second even if all keep changing their tags. */
+    private static final long NANOS_PER_RECEIVER = Duration.ofMillis(10).toNanos();
+
+    private final EventLoop loop;
+    private final Members members;
+    private final DirectBroadcasts direct;
+    private final long intervalNanos;
+
+    /** The members that were sent the leave intent and have not confirmed it. */
+    private final Set<String> unconfirmed = new LinkedHashSet<>();
+
+    /** The leave intent and the request to confirm it; empty unless this node leaves. */
+    private List<Bytes> farewell = List.of();
+
+    private long announcedIncarnation;
+    private long pausedUntilNanos;
+    private @Nullable Consumer<Boolean> onKnown;
+    private @Nullable Timer repetition;
+    private boolean left;
+
+    OwnNews(SerfConfig config, EventLoop loop, Members members, DirectBroadcasts direct) {
+        this.loop = loop;
+        this.members = members;
+        this.direct = direct;
+        this.intervalNanos = config.memberlist().gossip().interval().toNanos();
+        this.pausedUntilNanos = loop.nanoTime();
+    }
+
+    /** Sends this node's announcement, unless that was done before or has happened too often lately. */
+    void announce(MemberlistNode node) {
+        long now = loop.nanoTime();
+        long cost = members.presentOthers() * NANOS_PER_RECEIVER;
+        long debt = Math.max(0, pausedUntilNanos - now);
+        long incarnation = node.localNode().incarnation();
+        if (cost > 0 && debt <= (BURST - 1) * cost && incarnation != announcedIncarnation) {
+            announcedIncarnation = incarnation;
+            pausedUntilNanos = now + debt + cost;
+            direct.sendOwnState(direct.readers());
+        }
+    }
+
+    /**
+     * Sends this node's leave intent, and repeats it to members that do not confirm it.
+     *
+     * @param done called when all members that are alive and not suspected have confirmed it, or after the last attempt; receives whether
+     *     gossip is no longer needed
+     */
+    void leave(Bytes intent, Consumer<Boolean> done) {
+        if (!direct.isDirect()) {
+            done.accept(false);
+            return;
+        }
+        farewell = List.of(intent, new Batch(members.selfName(), LEAVE, List.of()).encode());
+        onKnown = done;
+        List<MemberRow> receivers = direct.readers();
+        receivers.forEach(row -> unconfirmed.add(row.name));
+        direct.send(receivers, farewell);
+        awaitConfirmations(1);
+    }
+
+    /** Tells the members that know the intent that this node has left. The others would take that for a failure. */
+    void left() {
+        if (!farewell.isEmpty()) {
+            left = true;
+            direct.sendOwnState(direct.readers().stream()
+                    .filter(row -> !unconfirmed.contains(row.name))
+                    .toList());
+        }
+    }
+
+    /** Tells a new member that this node leaves, which the state that it got from its seed does not say. */
+    void joined(MemberRow row) {
+        if (!farewell.isEmpty() && members.isPresentOther(row) && Batch.isReadBy(row)) {
+            unconfirmed.add(row.name);
+            direct.send(List.of(row), farewell);
+        }
+    }
+
+    /** A member has confirmed the leave intent. */
+    void confirmed(String name) {
+        MemberRow row = members.get(name);
+        if (!unconfirmed.remove(name) || row == null) {
+            return;
+        }
+        if (left) {
+            direct.sendOwnState(List.of(row));
+        } else if (isKnown()) {
+            finish();
+        }
+    }
+
+    /** Sends nothing more: the leave is over, and another node may take the name. */
+    void close() {
+        farewell = List.of();
+        unconfirmed.clear();
+        stopWaiting();
+    }
+
+    private void stopWaiting() {
+        onKnown = null;
+        if (repetition != null) {
+            repetition.cancel();
+        }
+    }
+
+    private void awaitConfirmations(int attempts) {
+        if (isKnown()) {
+            finish();
+            return;
+        }
+        repetition = loop.schedule(attempts * intervalNanos, () -> {
+            if (attempts == ATTEMPTS) {
+                finish();
+            } else {
+                direct.send(
+                        direct.readers().stream()
+                                .filter(row -> unconfirmed.contains(row.name))
+                                .toList(),
+                        farewell);
+                awaitConfirmations(attempts + 1);
+            }
+        });
+    }
+
+    /** Members that are leaving or suspected may have stopped, and are not waited for. */
+    private boolean isKnown() {
+        return unconfirmed.stream()
+                .map(members::get)
+                .noneMatch(row -> row != null && row.status == MemberStatus.ALIVE && !row.suspected);
+    }
+
+    private void finish() {
+        Consumer<Boolean> done = onKnown;
+        stopWaiting();
+        if (done != null) {
+            done.accept(isKnown() && !direct.needsGossip());
+        }
+    }
+}
