@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -44,6 +45,12 @@ final class MemberLifecycle implements EventDelegate {
 
     /** A member that returns this soon after it has failed is probably alive all the time, but hard to reach. */
     private static final long FLAP_NANOS = Duration.ofMinutes(1).toNanos();
+
+    /** How many members that have left stay until their timeout, in a cluster of any size. */
+    private static final int FEWEST_LEFT = 50;
+
+    /** In a large cluster, one of them stays for this many present members. */
+    private static final int PRESENT_PER_LEFT = 4;
 
     private final EventLoop loop;
     private final LogLimiter limiter;
@@ -361,6 +368,23 @@ final class MemberLifecycle implements EventDelegate {
             ownTimeouts.check(nowNanos, this::forget);
         }
         intents.expire();
+    }
+
+    /**
+     * Removes the members that left first if there are too many of them. Where each deployment brings new names, they would soon outnumber
+     * the others, in memory and in every push/pull. Must be called periodically.
+     *
+     * @param isRecent whether a member that has left must stay, because others may still have to learn of it
+     */
+    void reapSurplus(Predicate<String> isRecent) {
+        List<MemberRow> left = members.gone().stream()
+                .filter(row -> row.status == MemberStatus.LEFT)
+                .toList();
+        int kept = Math.max(FEWEST_LEFT, members.presentOthers() / PRESENT_PER_LEFT);
+        left.stream()
+                .limit(Math.max(0, left.size() - kept))
+                .filter(row -> !isRecent.test(row.name))
+                .forEach(this::forget);
     }
 
     /** Removes a member from the table. */

@@ -142,6 +142,11 @@ final class Members {
         return Collections.unmodifiableCollection(history);
     }
 
+    /** The other members that have left or failed, the earliest first. The table must not be changed during an iteration. */
+    Collection<MemberRow> gone() {
+        return Collections.unmodifiableCollection(gone);
+    }
+
     /** How many other members have neither left nor failed. */
     int presentOthers() {
         return rows.size() - gone.size() - (rows.containsKey(selfName) ? 1 : 0);

@@ -385,7 +385,8 @@ public final class SerfConfig {
         }
 
         /**
-         * Sets how long a member that left stays in the member list.
+         * Sets how long a member that left stays in the member list. If more than 50 have left, and more than a quarter of the number of
+         * present members, the earliest ones are removed after some minutes.
          *
          * @param tombstoneTimeout the new value
          * @return this builder

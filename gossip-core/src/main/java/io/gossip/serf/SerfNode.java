@@ -396,7 +396,7 @@ public final class SerfNode {
     /** Announces this node and starts all periodic tasks. */
     public void start() {
         memberlist.start(this::announceJoin);
-        every(config.reapInterval(), "reap", () -> lifecycle.reap(loop.nanoTime()));
+        every(config.reapInterval(), "reap", this::reap);
         every(config.reapInterval(), "check leaving members", leaveCheck::check);
         every(config.reapInterval(), "check whether cut off", cutOffCheck::check);
         every(config.queueCheckInterval(), "check queues", this::checkQueues);
@@ -559,6 +559,11 @@ public final class SerfNode {
         application.accept(query);
     }
 
+    private void reap() {
+        lifecycle.reap(loop.nanoTime());
+        lifecycle.reapSurplus(name -> memberlist.node(name) != null);
+    }
+
     private void checkQueues() {
         int intents = broadcasts.depth(Broadcasts.Kind.INTENT);
         int waitingQueries = broadcasts.depth(Broadcasts.Kind.QUERY);
@@ -569,6 +574,7 @@ public final class SerfNode {
     private void hasLeft() {
         if (state == SerfState.LEAVING) {
             state = SerfState.LEFT;
+            ownNews.close();
             log.info("Left the cluster");
             runAll(awaitLeft);
         }

@@ -4,7 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.memberlist.MemberlistConfig;
 import java.time.Duration;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class ReaperTest {
 
@@ -41,6 +44,25 @@ class ReaperTest {
         rig.leaveIntent("n", 5);
         reap(Duration.ofMinutes(71));
         assertThat(rig.status("n")).isNull();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"3, 50", "400, 100"})
+    void keepsOnlyTheLastMembersThatLeftAndThoseThatAreRecent(int present, int kept) {
+        IntStream.range(0, present).forEach(i -> rig.join("present-" + i));
+        rig.join("failed");
+        rig.gone("failed");
+        for (int i = 0; i < kept + 3; i++) {
+            rig.join("left-" + i);
+            rig.leaveIntent("left-" + i, 3);
+            rig.gone("left-" + i);
+        }
+        rig.settle();
+        rig.events.clear();
+
+        rig.loop.run(() -> rig.lifecycle.reapSurplus("left-1"::equals));
+        rig.settle();
+        assertThat(rig.events).containsExactly("REAP left-0", "REAP left-2");
     }
 
     @Test

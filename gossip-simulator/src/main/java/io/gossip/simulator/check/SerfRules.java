@@ -29,6 +29,9 @@ final class SerfRules extends Rules {
     private static final double MIN_HEIGHT = 1e-5;
     private static final double MAX_ERROR = 1.5;
 
+    /** Beyond this number, there may be no room for members that have left. */
+    private static final int FEWEST_LEFT = 50;
+
     /** Its responses to queries, which contain the time and number of the query. */
     private final Set<Bytes> responses = new HashSet<>();
 
@@ -134,7 +137,8 @@ final class SerfRules extends Rules {
                 memberChanged(joined && full ? null : previous, member, joined, leaving, now.memberTime());
             }
         }
-        known.values().forEach(member -> removed(member, full, config));
+        boolean manyLeft = now.members().stream().filter(SerfRules::hasLeft).count() >= FEWEST_LEFT;
+        known.values().forEach(member -> removed(member, full || (manyLeft && hasLeft(member)), config));
     }
 
     private void memberChanged(
@@ -178,6 +182,10 @@ final class SerfRules extends Rules {
 
     private static boolean leaves(KnownMember member) {
         return member.status() == MemberStatus.LEAVING || member.status() == MemberStatus.LEFT;
+    }
+
+    private static boolean hasLeft(KnownMember member) {
+        return member.status() == MemberStatus.LEFT;
     }
 
     private static boolean isGone(KnownMember member) {
