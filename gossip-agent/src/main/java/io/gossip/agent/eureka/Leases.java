@@ -127,9 +127,15 @@ final class Leases {
 
     /** Returns nothing if the client has to register again. */
     synchronized Optional<Instance> renew(Key key, long dirty) {
-        return find(key)
-                .map(lease -> hold(lease.instance()))
-                .filter(known -> dirty <= known.dirty() && known.status() != Status.UNKNOWN);
+        return find(key).map(this::prolong).filter(known -> dirty <= known.dirty() && known.status() != Status.UNKNOWN);
+    }
+
+    /** A new holder takes the next version and not the time, so that a change of which it has yet to hear prevails. */
+    private Instance prolong(Lease lease) {
+        if (!lease.holder().equals(self.get())) {
+            put(new Lease(lease.instance(), lease.version() + 1, self.get(), State.LASTING));
+        }
+        return hold(lease.instance());
     }
 
     /** Makes an operator's change, which leaves the lease with its holder. Returns false if there is no lease. */

@@ -229,6 +229,19 @@ class LeasesTest {
     }
 
     @Test
+    void aRenewalAtAnAgentThatHasNotHeardOfAnOverrideDoesNotUndoIt() {
+        a.register(instance("one"));
+        run(1);
+        a.change(KEY, known -> known.withStatus(Status.OUT_OF_SERVICE, Status.OUT_OF_SERVICE));
+        clock.advance(Duration.ofMillis(100));
+
+        b.renew(KEY, 1000);
+        renewFor(b, 300);
+
+        assertThat(alive.values()).allMatch(agent -> status(agent).equals(Optional.of(Status.OUT_OF_SERVICE)));
+    }
+
+    @Test
     void aClientWithANewerRegistrationIsAskedForItAndAnOlderOneIsIgnored() {
         a.register(instance("one"));
         assertThat(a.renew(KEY, 1001)).isEmpty();
