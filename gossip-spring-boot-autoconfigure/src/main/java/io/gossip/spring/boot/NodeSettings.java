@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * @param bindHost address to listen on
  * @param bindPort first port to try
  * @param portFallback number of further ports to try
- * @param seeds nodes to join
+ * @param seeds nodes to join, each with its port
  * @param joinLocalNodes whether to join the other nodes on this machine
  * @param tags the node's tags before it offers a service
  */
@@ -81,11 +81,14 @@ record NodeSettings(
      */
     static NodeSettings of(GossipProperties properties, @Nullable String loadBalancerZone) {
         PropertyRules.check(properties);
-        List<String> seeds = properties.seeds() == null ? List.of() : properties.seeds();
+        GossipPorts ports = GossipPorts.of(properties);
+        List<String> written = properties.seeds() == null ? List.of() : properties.seeds();
+        // The seeds get their port here, so that a customizer that moves this node to another port does not move them.
+        List<String> seeds =
+                namingProperties(properties, () -> Addresses.withPort(written, Addresses.port("bind", ports.first())));
         String bindHost = properties.bindAddress() != null
                 ? unbracketed(properties.bindAddress())
-                : namingProperties(properties, () -> Addresses.areElsewhere(seeds)) ? ALL_INTERFACES : LOOPBACK;
-        GossipPorts ports = GossipPorts.of(properties);
+                : Addresses.areElsewhere(seeds) ? ALL_INTERFACES : LOOPBACK;
         return new NodeSettings(
                 properties,
                 bindHost,

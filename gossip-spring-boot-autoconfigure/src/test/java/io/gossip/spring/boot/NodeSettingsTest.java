@@ -2,9 +2,7 @@ package io.gossip.spring.boot;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -79,11 +77,13 @@ class NodeSettingsTest {
 
     @Test
     void aSeedWithoutAPortGetsTheConfiguredBindPort() {
-        assertThat(seedsOfTheNode("gossip.seeds", "127.0.0.1,[::1],billing:8000"))
+        assertThat(settings("gossip.seeds", "127.0.0.1,[::1],billing:8000").seeds())
                 .containsExactly("127.0.0.1:7946", "[::1]:7946", "billing:8000");
-        assertThat(seedsOfTheNode("gossip.seeds", "127.0.0.1", "gossip.bind-port", "7000"))
+        assertThat(settings("gossip.seeds", "127.0.0.1", "gossip.bind-port", "7000")
+                        .seeds())
                 .containsExactly("127.0.0.1:7000");
-        assertThat(seedsOfTheNode("gossip.seeds", "127.0.0.1", "gossip.bind-port", "0"))
+        assertThat(settings("gossip.seeds", "127.0.0.1", "gossip.bind-port", "0")
+                        .seeds())
                 .containsExactly("127.0.0.1:7946");
     }
 
@@ -99,20 +99,6 @@ class NodeSettingsTest {
                 .containsExactly(Map.entry("zone", "a"));
         assertThat(NodeSettings.of(bind(Map.of("gossip.tags.zone", "a")), "b").tags())
                 .containsExactly(Map.entry("zone", "a"));
-    }
-
-    private static List<String> seedsOfTheNode(String... properties) {
-        List<String> seeds = new ArrayList<>();
-        settings(properties)
-                .node(bundle -> NodeCertificate.of(bundle, new Binder(List.of())))
-                .connected(false)
-                .serf(serf -> {
-                    seeds.addAll(serf.build().memberlist().rejoin().seeds());
-                    return serf;
-                })
-                .start()
-                .shutdown();
-        return seeds;
     }
 
     private static NodeSettings settings(String... properties) {
