@@ -128,10 +128,20 @@
 
     <build>
         <plugins>
-            <!-- What the tests of other modules use, too. -->
             <plugin>
                 <artifactId>maven-jar-plugin</artifactId>
                 <executions>
+                    <execution>
+                        <id>default-jar</id>
+                        <configuration>
+                            <archive>
+                                <manifestEntries>
+                                    <Automatic-Module-Name>gossip.core</Automatic-Module-Name>
+                                </manifestEntries>
+                            </archive>
+                        </configuration>
+                    </execution>
+                    <!-- What the tests of other modules use, too. -->
                     <execution>
                         <goals>
                             <goal>test-jar</goal>

@@ -67,6 +67,14 @@
             <artifactId>byte-buddy</artifactId>
             <scope>test</scope>
         </dependency>
+        <!-- The check of the public API. -->
+        <dependency>
+            <groupId>io.gossip</groupId>
+            <artifactId>gossip-core</artifactId>
+            <version>${project.version}</version>
+            <type>test-jar</type>
+            <scope>test</scope>
+        </dependency>
         <!-- The test framework. -->
         <dependency>
             <groupId>org.junit.jupiter</groupId>
@@ -99,6 +107,16 @@
             </resource>
         </resources>
         <plugins>
+            <plugin>
+                <artifactId>maven-jar-plugin</artifactId>
+                <configuration>
+                    <archive>
+                        <manifestEntries>
+                            <Automatic-Module-Name>gossip.simulator</Automatic-Module-Name>
+                        </manifestEntries>
+                    </archive>
+                </configuration>
+            </plugin>
             <!-- Byte Buddy, of which mutants are made, names annotations that it does not bring. -->
             <plugin>
                 <artifactId>maven-compiler-plugin</artifactId>

@@ -223,6 +223,16 @@
 
     <build>
         <plugins>
+            <plugin>
+                <artifactId>maven-jar-plugin</artifactId>
+                <configuration>
+                    <archive>
+                        <manifestEntries>
+                            <Automatic-Module-Name>gossip.spring.boot.autoconfigure</Automatic-Module-Name>
+                        </manifestEntries>
+                    </archive>
+                </configuration>
+            </plugin>
             <!-- The config client refuses to start an application that does not import its configuration; gateways want one of their own. -->
             <plugin>
                 <artifactId>maven-surefire-plugin</artifactId>

@@ -1,5 +1,6 @@
 package io.gossip.coordinate;
 
+import io.gossip.internal.Internal;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
@@ -12,6 +13,7 @@ import java.util.random.RandomGenerator;
  *
  * <p>Not thread-safe.
  */
+@Internal
 public final class Vivaldi {
 
     /** Longer round-trip times are not plausible. */

@@ -1,5 +1,6 @@
 package io.gossip.discovery;
 
+import io.gossip.internal.Internal;
 import io.gossip.runtime.NamedList;
 import io.gossip.serf.Member;
 import io.gossip.serf.MemberStatus;
@@ -48,6 +49,7 @@ public final class Catalog {
      * @param instances what they offer for other processes
      * @return the catalog
      */
+    @Internal
     public static Catalog of(List<Member> members, NamedList<Attached> metadata, NamedList<Attached> instances) {
         CatalogUpdate update = new CatalogUpdate(EMPTY.all, EMPTY);
         for (Member member : members) {

@@ -1,5 +1,6 @@
 package io.gossip.discovery;
 
+import io.gossip.internal.Internal;
 import io.gossip.runtime.Printable;
 import io.gossip.serf.Cause;
 import io.gossip.serf.Member;
@@ -19,6 +20,7 @@ import org.slf4j.LoggerFactory;
  * Logs changes of the other members, one line for each event, with the services they offer and the cause:
  * {@code billing at 10.0.0.7:8080 (web3) failed: no answer for 5.2 s, reported by web1, confirmed by web2}.
  */
+@Internal
 public final class MemberLog implements Consumer<SerfEvent> {
 
     private static final Logger log = LoggerFactory.getLogger(MemberLog.class);

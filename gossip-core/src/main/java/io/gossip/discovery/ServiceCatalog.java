@@ -1,5 +1,6 @@
 package io.gossip.discovery;
 
+import io.gossip.internal.Internal;
 import io.gossip.runtime.NamedList;
 import io.gossip.serf.Member;
 import io.gossip.serf.Serf;
@@ -150,6 +151,7 @@ public final class ServiceCatalog {
      * @param member a current member; one that has left only has the metadata in its tags
      * @return unmodifiable
      */
+    @Internal
     public List<ServiceInstance> instancesOf(Member member) {
         Attached attached = Kind.METADATA.rootIn(member.tags()) == null ? null : metadata.apply(member.name());
         return Offer.instancesOf(member, attached);

@@ -1,5 +1,6 @@
 package io.gossip.keyring;
 
+import io.gossip.internal.Internal;
 import io.gossip.wire.Bytes;
 import io.gossip.wire.Keyring;
 import java.security.MessageDigest;
@@ -8,6 +9,7 @@ import java.util.Base64;
 import java.util.HexFormat;
 
 /** Keys in base64, as used by people and in files. Exceptions never contain a key. */
+@Internal
 public final class KeyText {
 
     /** The allowed form of a key, for messages to the user. */

@@ -1,5 +1,6 @@
 package io.gossip.memberlist;
 
+import io.gossip.internal.Internal;
 import io.gossip.wire.Bytes;
 import io.gossip.wire.Compound;
 import io.gossip.wire.Message;
@@ -30,6 +31,7 @@ import org.jspecify.annotations.Nullable;
  * {@code (t, free, newest)}. Every operation takes O(log n), except for adding a plain message, which applies the rule
  * to every queued plain message.
  */
+@Internal
 public final class BroadcastQueue {
 
     private final Function<Message, Bytes> encoder;

@@ -1,5 +1,6 @@
 package io.gossip.memberlist;
 
+import io.gossip.internal.Internal;
 import io.gossip.wire.NodeState;
 import java.util.List;
 import java.util.stream.Stream;
@@ -27,6 +28,7 @@ import org.jspecify.annotations.Nullable;
  * @param withdrawn whether it does not announce itself because others cannot reach it
  * @param probesOutOfTurn the open probes of members that may have failed, beside the regular one
  */
+@Internal
 public record Inspection(
         long incarnation,
         NodeState state,

@@ -2,6 +2,7 @@ package io.gossip.memberlist;
 
 import static io.gossip.runtime.Settings.FOREVER;
 
+import io.gossip.internal.Internal;
 import io.gossip.internal.ProcessWatch;
 import io.gossip.memberlist.internal.Pages;
 import io.gossip.runtime.ConfigurationException;
@@ -27,6 +28,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Confined to the node's event loop: every method must be called there, and every callback is called there.
  */
+@Internal
 public final class MemberlistNode {
 
     /** Maximum size of a node's metadata in bytes. */

@@ -1,5 +1,6 @@
 package io.gossip.memberlist;
 
+import io.gossip.internal.Internal;
 import io.gossip.runtime.EventLoop;
 import io.gossip.runtime.Timer;
 import io.gossip.transport.Transport;
@@ -14,6 +15,7 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /** Fetches pages without joining the cluster. Not for applications: it may change in any release. */
+@Internal
 public final class PageQuery {
 
     private static final Duration LIMIT = Duration.ofSeconds(3);

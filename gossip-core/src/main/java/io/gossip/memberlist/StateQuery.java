@@ -1,5 +1,6 @@
 package io.gossip.memberlist;
 
+import io.gossip.internal.Internal;
 import io.gossip.runtime.EventLoop;
 import io.gossip.runtime.LogLimiter;
 import io.gossip.transport.Resolver;
@@ -29,6 +30,7 @@ import org.jspecify.annotations.Nullable;
  * 6.4). This request has an empty list and no application state, and is not a join. The seed answers with everything it
  * knows, and has nothing to merge. This also works with Go nodes.
  */
+@Internal
 public final class StateQuery {
 
     private static final int FAILURES_SHOWN = 3;

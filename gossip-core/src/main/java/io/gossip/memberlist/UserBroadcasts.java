@@ -1,5 +1,6 @@
 package io.gossip.memberlist;
 
+import io.gossip.internal.Internal;
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.Objects;
@@ -8,6 +9,7 @@ import java.util.Objects;
  * The broadcasts of a node's application: one queue of limited size for each priority. Used on the node's event loop;
  * users of a {@link Memberlist} call {@link Memberlist#broadcast} instead.
  */
+@Internal
 public final class UserBroadcasts {
 
     private final Map<Broadcast.Priority, BroadcastQueue> queues = new EnumMap<>(Broadcast.Priority.class);

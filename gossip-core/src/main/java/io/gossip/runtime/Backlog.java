@@ -1,5 +1,6 @@
 package io.gossip.runtime;
 
+import io.gossip.internal.Internal;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -23,6 +24,7 @@ import org.slf4j.LoggerFactory;
  * @param <E> events
  * @param <S> state of a subject, as far as events describe it
  */
+@Internal
 public final class Backlog<E, S> {
 
     /**

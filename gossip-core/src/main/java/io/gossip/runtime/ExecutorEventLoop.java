@@ -1,5 +1,6 @@
 package io.gossip.runtime;
 
+import io.gossip.internal.Internal;
 import java.util.Optional;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
@@ -13,6 +14,7 @@ import org.jspecify.annotations.Nullable;
  * input, which a delayed loop handles before its overdue timers (see {@link TimerQueue}). The executor belongs to the
  * caller, who also shuts it down.
  */
+@Internal
 public final class ExecutorEventLoop implements EventLoop {
 
     private final ScheduledExecutorService executor;

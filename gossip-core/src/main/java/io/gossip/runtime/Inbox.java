@@ -1,5 +1,6 @@
 package io.gossip.runtime;
 
+import io.gossip.internal.Internal;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -16,6 +17,7 @@ import org.slf4j.LoggerFactory;
  *
  * <p>The futures are completed through the {@link Outbox}, and therefore after all earlier events.
  */
+@Internal
 public final class Inbox {
 
     private static final Logger log = LoggerFactory.getLogger(Inbox.class);

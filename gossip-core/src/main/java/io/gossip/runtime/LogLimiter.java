@@ -1,5 +1,6 @@
 package io.gossip.runtime;
 
+import io.gossip.internal.Internal;
 import java.time.Duration;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
@@ -20,6 +21,7 @@ import java.util.function.LongSupplier;
  * entries, further peers share one line per kind and interval. Owned by one event loop, or by the tasks of one
  * {@link Dispatcher} or thread.
  */
+@Internal
 public final class LogLimiter {
 
     private static final Duration DEFAULT_INTERVAL = Duration.ofSeconds(10);

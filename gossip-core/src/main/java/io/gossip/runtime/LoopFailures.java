@@ -1,5 +1,6 @@
 package io.gossip.runtime;
 
+import io.gossip.internal.Internal;
 import java.time.Duration;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -16,6 +17,7 @@ import org.slf4j.LoggerFactory;
  *
  * <p>All failures are logged at a limited rate. Owned by the loop, except for {@link #fatal()}.
  */
+@Internal
 public final class LoopFailures {
 
     /** This many exceptions within the interval are fatal: 10. */

@@ -1,5 +1,6 @@
 package io.gossip.runtime;
 
+import io.gossip.internal.Internal;
 import java.util.AbstractList;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -23,6 +24,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param <T> type of the objects
  */
+@Internal
 public final class NamedList<T> {
 
     private static final int LONGEST_RUN = 64;

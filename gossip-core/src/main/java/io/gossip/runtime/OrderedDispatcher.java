@@ -1,5 +1,6 @@
 package io.gossip.runtime;
 
+import io.gossip.internal.Internal;
 import java.util.ArrayDeque;
 import java.util.Queue;
 import java.util.concurrent.Executor;
@@ -18,6 +19,7 @@ import org.slf4j.LoggerFactory;
  * <p>After {@link #close}, nothing new reaches the application: tasks submitted earlier still run, later ones are
  * dropped. Therefore complete every future before closing, normally or exceptionally.
  */
+@Internal
 public final class OrderedDispatcher implements Dispatcher, AutoCloseable {
 
     private static final Logger log = LoggerFactory.getLogger(OrderedDispatcher.class);

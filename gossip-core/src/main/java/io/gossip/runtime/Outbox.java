@@ -1,5 +1,6 @@
 package io.gossip.runtime;
 
+import io.gossip.internal.Internal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -16,6 +17,7 @@ import java.util.function.Consumer;
  * <p>Everything submitted in one step of the event loop goes out together at the end of the step. Unless stated
  * otherwise, methods must be called on the event loop.
  */
+@Internal
 public final class Outbox {
 
     private final EventLoop loop;

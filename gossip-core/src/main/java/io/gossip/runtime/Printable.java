@@ -1,5 +1,7 @@
 package io.gossip.runtime;
 
+import io.gossip.internal.Internal;
+
 /**
  * Makes text from other nodes safe for logs and exceptions: a single line of limited length, without invisible
  * characters.
@@ -9,6 +11,7 @@ package io.gossip.runtime;
  * backslash, {@code u} and four hexadecimal digits, as in Java. Backslashes are doubled, so that two different names
  * never look the same, unless both are too long to be shown completely.
  */
+@Internal
 public final class Printable {
 
     /** Long enough for any name, unless most of it has to be escaped. */

@@ -1,5 +1,6 @@
 package io.gossip.runtime;
 
+import io.gossip.internal.Internal;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -11,6 +12,7 @@ import org.jspecify.annotations.Nullable;
  * The futures that callers are waiting for. Owned by the event loop, and completed by the dispatcher after all earlier
  * events. When the node is closed, the remaining ones fail, so that no caller waits forever.
  */
+@Internal
 public final class Promises {
 
     private final Outbox outbox;

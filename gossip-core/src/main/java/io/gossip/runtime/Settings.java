@@ -1,9 +1,11 @@
 package io.gossip.runtime;
 
+import io.gossip.internal.Internal;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /** Range checks for settings. Their exceptions name the setting, its value and what is allowed. */
+@Internal
 public final class Settings {
 
     /** The longest duration that can still be counted in nanoseconds after the engine has multiplied it. */

@@ -1,5 +1,6 @@
 package io.gossip.runtime;
 
+import io.gossip.internal.Internal;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -27,6 +28,7 @@ import java.util.List;
  *
  * <p>Not thread-safe: all methods except {@link #schedule} must be called on the loop.
  */
+@Internal
 public final class TimerQueue {
 
     /** A loop that is late by this much counts as paused: 100 ms. */

@@ -1,5 +1,6 @@
 package io.gossip.runtime;
 
+import io.gossip.internal.Internal;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -11,6 +12,7 @@ import org.slf4j.LoggerFactory;
  *
  * <p>Confined to the tasks of one {@link Dispatcher}, which run one after another, or to one thread.
  */
+@Internal
 public final class UserCode {
 
     private static final Logger log = LoggerFactory.getLogger(UserCode.class);

@@ -1,5 +1,6 @@
 package io.gossip.serf;
 
+import io.gossip.internal.Internal;
 import io.gossip.runtime.Backlog;
 import org.jspecify.annotations.Nullable;
 
@@ -8,6 +9,7 @@ import org.jspecify.annotations.Nullable;
  * event. If it went away and returned, the event is {@code UPDATE}. If it went away and was then removed, the event is {@code LEAVE} or
  * {@code FAILED}.
  */
+@Internal
 public final class MemberEventSums implements Backlog.Sums<MemberEvent, MemberEvent.Type> {
 
     /** Creates the merge rules, which have no state. */

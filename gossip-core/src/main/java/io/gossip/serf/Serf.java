@@ -1,6 +1,7 @@
 package io.gossip.serf;
 
 import io.gossip.coordinate.Coordinate;
+import io.gossip.internal.Internal;
 import io.gossip.internal.JoinProgress;
 import io.gossip.internal.ProcessWatch;
 import io.gossip.memberlist.Environment;
@@ -666,6 +667,7 @@ public final class Serf implements AutoCloseable {
      *
      * @return the same object for the whole life of this node, also after a {@link #restart}
      */
+    @Internal
     public ProcessWatch processWatch() {
         return processWatch;
     }
@@ -675,6 +677,7 @@ public final class Serf implements AutoCloseable {
      *
      * @return another object after a {@link #restart}
      */
+    @Internal
     public JoinProgress joinProgress() {
         return engine.join;
     }
@@ -724,6 +727,7 @@ public final class Serf implements AutoCloseable {
      *
      * @return the same object each time, also after a {@link #restart}
      */
+    @Internal
     public Attachments<Member> attachments() {
         return attachments;
     }

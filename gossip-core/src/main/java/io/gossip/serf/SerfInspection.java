@@ -1,5 +1,6 @@
 package io.gossip.serf;
 
+import io.gossip.internal.Internal;
 import java.util.List;
 
 /**
@@ -12,6 +13,7 @@ import java.util.List;
  * @param queryTime the clock of queries
  * @param members the known members, sorted by name, including those that are gone but not removed yet
  */
+@Internal
 public record SerfInspection(long memberTime, long eventTime, long queryTime, List<KnownMember> members) {
 
     /**

@@ -1,6 +1,7 @@
 package io.gossip.serf;
 
 import io.gossip.coordinate.Coordinate;
+import io.gossip.internal.Internal;
 import io.gossip.memberlist.Environment;
 import io.gossip.memberlist.EventDelegate;
 import io.gossip.memberlist.JoinResult;
@@ -32,6 +33,7 @@ import org.slf4j.LoggerFactory;
  * <p>Methods must be called on the event loop, and callbacks run there. Exceptions are {@link #state()}, {@link #healthScore()},
  * {@link #isolation()} and {@link #rejectedInputs()}.
  */
+@Internal
 public final class SerfNode {
 
     private static final Logger log = LoggerFactory.getLogger(SerfNode.class);

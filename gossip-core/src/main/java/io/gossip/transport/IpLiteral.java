@@ -1,9 +1,11 @@
 package io.gossip.transport;
 
+import io.gossip.internal.Internal;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 
 /** Distinguishes IP addresses from host names. The JVM parses IP addresses itself, without a name server. */
+@Internal
 public final class IpLiteral {
 
     private static final int OCTETS = 4;

@@ -1,5 +1,6 @@
 package io.gossip.transport;
 
+import io.gossip.internal.Internal;
 import io.gossip.runtime.DaemonThreadFactory;
 import io.gossip.runtime.EventLoop;
 import io.gossip.runtime.Timer;
@@ -20,6 +21,7 @@ import org.slf4j.LoggerFactory;
  * until the operating system gives up as well. The executor should therefore be small and limited, and not be used for
  * anything else.
  */
+@Internal
 public final class JdkResolver implements Resolver {
 
     private static final Logger log = LoggerFactory.getLogger(JdkResolver.class);

@@ -1,8 +1,10 @@
 package io.gossip.transport;
 
+import io.gossip.internal.Internal;
 import java.io.IOException;
 
 /** Reports that a peer accepted a connection, but did not answer with TLS. */
+@Internal
 public final class PeerWithoutTlsException extends IOException {
 
     private static final long serialVersionUID = 1L;

@@ -1,5 +1,6 @@
 package io.gossip.wire;
 
+import io.gossip.internal.Internal;
 import io.gossip.wire.WireException.Reason;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -9,6 +10,7 @@ import java.util.List;
  *
  * <pre>07 | count (1 byte) | length of each part (2 bytes each) | the parts</pre>
  */
+@Internal
 public final class Compound {
 
     static final int TYPE = 7;

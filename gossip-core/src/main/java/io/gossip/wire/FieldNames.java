@@ -1,5 +1,6 @@
 package io.gossip.wire;
 
+import io.gossip.internal.Internal;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 
@@ -10,6 +11,7 @@ import java.nio.charset.StandardCharsets;
  * <p>A field is identified by its index. The declaration order only matters if a peer sends the struct as an array;
  * otherwise fields are sent in ascending order of their names (protocol reference, sections 3.1 and 3.2).
  */
+@Internal
 public final class FieldNames {
 
     private static final int MAX_NAME_LENGTH = 31;

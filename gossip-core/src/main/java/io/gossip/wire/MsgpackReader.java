@@ -1,5 +1,6 @@
 package io.gossip.wire;
 
+import io.gossip.internal.Internal;
 import io.gossip.wire.WireException.Reason;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
@@ -17,6 +18,7 @@ import java.nio.charset.StandardCharsets;
  *
  * <p>The position is undefined after an exception; {@link #position(int)} returns to an earlier one.
  */
+@Internal
 public final class MsgpackReader {
 
     /** Maximum length of a byte string in the form of an array of integers; no known program writes this form. */

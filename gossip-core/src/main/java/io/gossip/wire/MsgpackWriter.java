@@ -1,5 +1,6 @@
 package io.gossip.wire;
 
+import io.gossip.internal.Internal;
 import java.nio.ByteBuffer;
 
 /**
@@ -10,6 +11,7 @@ import java.nio.ByteBuffer;
  *
  * <p>Only allocates memory when its {@link WireOutput} grows.
  */
+@Internal
 public final class MsgpackWriter {
 
     private final WireOutput out;

@@ -1,5 +1,6 @@
 package io.gossip.wire;
 
+import io.gossip.internal.Internal;
 import io.gossip.wire.WireException.Reason;
 import java.nio.ByteBuffer;
 import java.util.random.RandomGenerator;
@@ -12,6 +13,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Each layer may be absent. Owned by one event loop: buffers and ciphers are reused for every packet.
  */
+@Internal
 public final class PacketFraming {
 
     /** Receives the content of a packet in order. */

@@ -1,5 +1,6 @@
 package io.gossip.wire;
 
+import io.gossip.internal.Internal;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.random.RandomGenerator;
@@ -12,6 +13,7 @@ import java.util.random.RandomGenerator;
  * <p>The connecting side sends one request, which starts with the label. The accepting side answers with one response
  * without a label, or not at all. With encryption, both sides authenticate the label. Owned by one event loop.
  */
+@Internal
 public final class StreamFraming {
 
     /** The first byte of an encrypted frame. */

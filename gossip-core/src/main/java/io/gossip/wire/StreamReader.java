@@ -1,5 +1,6 @@
 package io.gossip.wire;
 
+import io.gossip.internal.Internal;
 import io.gossip.wire.WireException.Reason;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -15,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  * {@link Message.ErrorResponse} if {@link #errorResponseDue()} returns true at that time. Otherwise it closes the
  * stream without an answer (section 6.6).
  */
+@Internal
 public final class StreamReader {
 
     enum Role {

@@ -1,5 +1,6 @@
 package io.gossip.wire;
 
+import io.gossip.internal.Internal;
 import io.gossip.wire.WireException.Reason;
 
 /**
@@ -18,6 +19,7 @@ import io.gossip.wire.WireException.Reason;
  * <p>Unknown fields are skipped, whatever they contain. If a field is sent twice, the last one counts (protocol
  * reference, section 3.2).
  */
+@Internal
 public final class StructFields {
 
     /** Returned by {@link #next()} when there are no more fields. */

@@ -1,5 +1,6 @@
 package io.gossip.simulator;
 
+import io.gossip.internal.Internal;
 import io.gossip.memberlist.Broadcast;
 import io.gossip.memberlist.CompositeDelegate;
 import io.gossip.memberlist.Environment;
@@ -256,11 +257,13 @@ public final class Life {
     }
 
     /** {@return the node, whose methods must be called on {@link #loop()}} */
+    @Internal
     public MemberlistNode node() {
         return node;
     }
 
     /** {@return the Serf layer, if this simulation has one; its methods must be called on {@link #loop()}} */
+    @Internal
     public Optional<SerfNode> serf() {
         return Optional.ofNullable(serf);
     }

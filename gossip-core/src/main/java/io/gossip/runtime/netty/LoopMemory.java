@@ -1,5 +1,6 @@
 package io.gossip.runtime.netty;
 
+import io.gossip.internal.Internal;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import java.nio.ByteBuffer;
@@ -8,6 +9,7 @@ import java.nio.ByteBuffer;
  * The receive buffers of all nodes on one thread. What was read from a socket is handled before the next read, so all
  * sockets of the thread can use the same memory.
  */
+@Internal
 public final class LoopMemory {
 
     /** More than the size of any datagram. */

@@ -1,5 +1,6 @@
 package io.gossip.runtime.netty;
 
+import io.gossip.internal.Internal;
 import io.gossip.runtime.EventLoop;
 import io.gossip.runtime.LoopFailures;
 import io.gossip.runtime.StallListener;
@@ -52,6 +53,7 @@ public final class NettyEventLoop implements EventLoop {
      *
      * @return the same for all loops on one thread
      */
+    @Internal
     public LoopMemory memory() {
         return memory;
     }

@@ -1,5 +1,6 @@
 package io.gossip.simulator.faults;
 
+import io.gossip.internal.Internal;
 import io.gossip.runtime.ConfigurationException;
 import java.time.Duration;
 import java.util.List;
@@ -11,6 +12,7 @@ import java.util.stream.Collectors;
  * Parses faults, which are written the same way on the command line, in scripts and in printed runs; the package documentation has the
  * grammar.
  */
+@Internal
 public final class FaultParser {
 
     private static final Pattern SEMICOLON = Pattern.compile(";");

@@ -1,11 +1,13 @@
 package io.gossip.simulator.faults;
 
+import io.gossip.internal.Internal;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Percentages and times in the text of faults, such as {@code 5%} and {@code 1m30s}. Reading the text returns exactly the same value. */
+@Internal
 public final class Notation {
 
     private static final Pattern PART = Pattern.compile("(\\d{1,12}(?:\\.\\d{1,9})?)(ns|us|ms|s|m|h)");

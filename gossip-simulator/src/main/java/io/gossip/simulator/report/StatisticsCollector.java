@@ -1,5 +1,6 @@
 package io.gossip.simulator.report;
 
+import io.gossip.internal.Internal;
 import io.gossip.memberlist.Node;
 import io.gossip.simulator.Life;
 import io.gossip.simulator.Simulation;
@@ -20,6 +21,7 @@ import java.util.stream.Collectors;
  * Collects {@link Statistics} while a simulation runs. The code that runs the simulation calls {@link #formed} when the script begins,
  * and {@link #sample} regularly.
  */
+@Internal
 public final class StatisticsCollector implements SimulationListener {
 
     /** Packets, and the time that all nodes together had to send them. */

@@ -1,5 +1,6 @@
 package io.gossip.simulator.report;
 
+import io.gossip.internal.Internal;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
@@ -13,6 +14,7 @@ import java.util.stream.Stream;
  * @param rows rows with a cell for each column
  * @param words the number of columns that contain words, from the left; the others contain numbers
  */
+@Internal
 public record Table(List<String> head, List<List<String>> rows, int words) {
 
     /** {@return the lines of the table for a terminal, with words aligned to the left and numbers to the right} */

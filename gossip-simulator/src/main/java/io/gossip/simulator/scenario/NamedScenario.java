@@ -1,5 +1,6 @@
 package io.gossip.simulator.scenario;
 
+import io.gossip.internal.Internal;
 import io.gossip.simulator.faults.FaultScript;
 import java.time.Duration;
 import java.util.Arrays;
@@ -9,6 +10,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /** Prepared scenarios for any number of nodes and any settings. */
+@Internal
 public enum NamedScenario {
     /** Only the start of the cluster. */
     BOOTSTRAP("all nodes start at the same time with the same seed", Duration.ofSeconds(30)),

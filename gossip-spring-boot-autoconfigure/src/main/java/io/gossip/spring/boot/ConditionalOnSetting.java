@@ -1,5 +1,6 @@
 package io.gossip.spring.boot;
 
+import io.gossip.internal.Internal;
 import java.lang.annotation.Documented;
 import java.lang.annotation.ElementType;
 import java.lang.annotation.Retention;
@@ -15,6 +16,7 @@ import org.springframework.context.annotation.Conditional;
 @Target({ElementType.TYPE, ElementType.METHOD})
 @Retention(RetentionPolicy.RUNTIME)
 @Conditional(OnSettingCondition.class)
+@Internal
 public @interface ConditionalOnSetting {
 
     /**

@@ -2,6 +2,7 @@ package io.gossip.spring.boot;
 
 import io.gossip.GossipBuilder;
 import io.gossip.discovery.Catalog;
+import io.gossip.internal.Internal;
 import io.gossip.serf.Member;
 import java.util.List;
 import java.util.function.Function;
@@ -9,6 +10,7 @@ import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.core.env.Environment;
 
 /** Looks up services in the cluster before the application context, and therefore the node, exists. */
+@Internal
 public final class EarlyLookup {
 
     private EarlyLookup() {}

@@ -2,6 +2,7 @@ package io.gossip.spring.boot;
 
 import io.gossip.GossipNode;
 import io.gossip.discovery.Catalog;
+import io.gossip.internal.Internal;
 import io.gossip.serf.MemberStatus;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
@@ -29,6 +30,7 @@ import org.springframework.core.Ordered;
  *
  * <p>A context that is only stopped, and may be started again, does not leave here; see {@link NodeConnection}.
  */
+@Internal
 public final class GossipNodeLifecycle
         implements SmartLifecycle, ApplicationListener<ContextClosedEvent>, ApplicationContextAware, Ordered {
 

@@ -1,5 +1,6 @@
 package io.gossip.spring.boot;
 
+import io.gossip.internal.Internal;
 import io.gossip.internal.address.Addresses;
 import java.util.List;
 
@@ -9,6 +10,7 @@ import java.util.List;
  * @param first the first port to try; 0 means any free port
  * @param fallback number of further ports to try
  */
+@Internal
 public record GossipPorts(int first, int fallback) {
 
     private static final int MAX_PORT = 65_535;

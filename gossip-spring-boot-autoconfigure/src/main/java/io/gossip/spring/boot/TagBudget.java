@@ -1,10 +1,12 @@
 package io.gossip.spring.boot;
 
+import io.gossip.internal.Internal;
 import io.gossip.serf.Tags;
 import io.gossip.serf.TagsTooLargeException;
 import java.util.Map;
 
 /** Checks the limit of 512 bytes for all tags of a node. */
+@Internal
 public final class TagBudget {
 
     private TagBudget() {}

@@ -1,5 +1,6 @@
 package io.gossip.spring.boot.config;
 
+import io.gossip.internal.Internal;
 import org.springframework.boot.EnvironmentPostProcessor;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.bootstrap.ConfigurableBootstrapContext;
@@ -16,6 +17,7 @@ import org.springframework.util.ClassUtils;
  * after all initializers and before configuration files are read. It replaces the registered function, and calls it
  * only if the cluster has no config server.
  */
+@Internal
 public final class GossipConfigServerLookup implements EnvironmentPostProcessor, Ordered {
 
     private static final String CONFIG_CLIENT =

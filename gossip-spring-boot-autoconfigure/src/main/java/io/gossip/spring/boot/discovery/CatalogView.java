@@ -2,6 +2,7 @@ package io.gossip.spring.boot.discovery;
 
 import io.gossip.discovery.Catalog;
 import io.gossip.discovery.ServiceCatalog;
+import io.gossip.internal.Internal;
 import io.gossip.runtime.LogLimiter;
 import io.gossip.runtime.Printable;
 import io.gossip.spring.boot.internal.NonBlockingThreads;
@@ -31,6 +32,7 @@ import org.springframework.cloud.client.ServiceInstance;
  * <p>A catalog and its lists stay the same objects until they change, so identity tells whether a conversion is current.
  * Two threads that find it outdated both convert; the results are equal.
  */
+@Internal
 public final class CatalogView {
 
     private static final Logger log = LoggerFactory.getLogger(CatalogView.class);

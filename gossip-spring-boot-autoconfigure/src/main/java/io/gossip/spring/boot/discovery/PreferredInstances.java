@@ -1,5 +1,6 @@
 package io.gossip.spring.boot.discovery;
 
+import io.gossip.internal.Internal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
@@ -11,6 +12,7 @@ import org.springframework.cloud.client.ServiceInstance;
  * than half of them, all are used, because so many instances rarely fail at once, and the others might be overloaded. Those
  * that have probably failed come last then.
  */
+@Internal
 public final class PreferredInstances {
 
     private PreferredInstances() {}

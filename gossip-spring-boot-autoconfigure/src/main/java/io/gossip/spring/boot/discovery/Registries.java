@@ -1,5 +1,6 @@
 package io.gossip.spring.boot.discovery;
 
+import io.gossip.internal.Internal;
 import io.gossip.serf.Member;
 import io.gossip.spring.boot.discovery.OtherRegistry.Listed;
 import java.time.Duration;
@@ -36,6 +37,7 @@ import org.springframework.context.ApplicationContext;
  *
  * <p>Right after the start, a look-up that would find nothing, or only a fallback, waits for the node's first join.
  */
+@Internal
 public final class Registries {
 
     /** Maximum time to wait for another registry if the cluster has instances of the service. */

@@ -1,5 +1,6 @@
 package io.gossip.spring.boot.discovery;
 
+import io.gossip.internal.Internal;
 import io.gossip.serf.Member;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,6 +17,7 @@ import org.springframework.cloud.client.discovery.simple.SimpleDiscoveryClient;
  *
  * <p>Not final, because Spring and Mockito may wrap the bean in a subclass.
  */
+@Internal
 public class UnionDiscoveryClient extends CompositeDiscoveryClient {
 
     private final Registries registries;

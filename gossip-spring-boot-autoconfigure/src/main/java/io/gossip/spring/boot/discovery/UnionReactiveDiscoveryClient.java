@@ -1,5 +1,6 @@
 package io.gossip.spring.boot.discovery;
 
+import io.gossip.internal.Internal;
 import io.gossip.serf.Member;
 import java.util.List;
 import java.util.function.Supplier;
@@ -19,6 +20,7 @@ import reactor.core.scheduler.Schedulers;
  *
  * <p>Not final, because Spring and Mockito may wrap the bean in a subclass.
  */
+@Internal
 public class UnionReactiveDiscoveryClient extends ReactiveCompositeDiscoveryClient {
 
     private final Registries registries;

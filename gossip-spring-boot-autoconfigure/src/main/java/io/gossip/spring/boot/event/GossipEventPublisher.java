@@ -1,5 +1,6 @@
 package io.gossip.spring.boot.event;
 
+import io.gossip.internal.Internal;
 import io.gossip.runtime.Backlog;
 import io.gossip.runtime.DaemonThreadFactory;
 import io.gossip.runtime.LogLimiter;
@@ -30,6 +31,7 @@ import org.springframework.context.SmartLifecycle;
  * for the node. Once 1,024 events wait, further events of a member are merged into one, as described in
  * {@link MemberEventSums}.
  */
+@Internal
 public final class GossipEventPublisher implements Consumer<SerfEvent>, SmartLifecycle, DisposableBean {
 
     private static final Logger log = LoggerFactory.getLogger(GossipEventPublisher.class);

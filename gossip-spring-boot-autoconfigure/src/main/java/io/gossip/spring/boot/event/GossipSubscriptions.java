@@ -1,5 +1,6 @@
 package io.gossip.spring.boot.event;
 
+import io.gossip.internal.Internal;
 import io.gossip.runtime.DaemonThreadFactory;
 import io.gossip.runtime.Subscription;
 import io.gossip.runtime.UserCode;
@@ -30,6 +31,7 @@ import org.springframework.context.SmartLifecycle;
  * {@link GossipNameConflictEvent}s, and calls the {@link GossipQueryHandler}s. Each of these calls, and each query that the application sends, is
  * an observation: a timer if the application has metrics, a span if it has tracing.
  */
+@Internal
 public final class GossipSubscriptions implements SmartLifecycle {
 
     private static final Logger log = LoggerFactory.getLogger(GossipSubscriptions.class);

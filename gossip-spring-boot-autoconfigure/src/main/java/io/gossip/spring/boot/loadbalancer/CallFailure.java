@@ -1,11 +1,13 @@
 package io.gossip.spring.boot.loadbalancer;
 
+import io.gossip.internal.Internal;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.NoRouteToHostException;
 import org.jspecify.annotations.Nullable;
 
 /** Classifies a failed call. HTTP clients wrap the cause in different ways. */
+@Internal
 public enum CallFailure {
     /**
      * A host, or a firewall or router on the way, refused a connection. The client may have sent the call before, for

@@ -1,5 +1,6 @@
 package io.gossip.spring.boot.loadbalancer;
 
+import io.gossip.internal.Internal;
 import io.gossip.spring.boot.ConditionalOnSetting;
 import io.gossip.spring.boot.discovery.Registries;
 import io.gossip.spring.boot.loadbalancer.internal.BalancedService;
@@ -37,6 +38,7 @@ import org.springframework.core.type.AnnotationMetadata;
  */
 @Configuration(proxyBeanMethods = false)
 @Import(GossipLoadBalancerClientConfiguration.AfterAllOthers.class)
+@Internal
 public class GossipLoadBalancerClientConfiguration {
 
     @Bean

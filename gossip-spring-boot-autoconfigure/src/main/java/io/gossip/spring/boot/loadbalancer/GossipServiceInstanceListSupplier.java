@@ -1,5 +1,6 @@
 package io.gossip.spring.boot.loadbalancer;
 
+import io.gossip.internal.Internal;
 import io.gossip.spring.boot.discovery.CatalogView;
 import io.gossip.spring.boot.discovery.Registries;
 import io.gossip.spring.boot.discovery.UnionReactiveDiscoveryClient;
@@ -12,6 +13,7 @@ import reactor.core.publisher.Flux;
  * Reads the current instances for every choice, which takes less than a microsecond, so that an instance that has left
  * is not chosen again. (Spring Cloud's default supplier caches its list for 35 s, and no event clears the cache.)
  */
+@Internal
 public final class GossipServiceInstanceListSupplier implements ServiceInstanceListSupplier {
 
     private final String serviceId;

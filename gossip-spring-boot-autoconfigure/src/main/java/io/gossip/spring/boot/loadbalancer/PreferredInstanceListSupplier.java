@@ -1,5 +1,6 @@
 package io.gossip.spring.boot.loadbalancer;
 
+import io.gossip.internal.Internal;
 import io.gossip.spring.boot.loadbalancer.internal.BalancedService;
 import io.gossip.spring.boot.loadbalancer.internal.RankedLookups;
 import io.gossip.spring.boot.loadbalancer.internal.Ranking;
@@ -12,6 +13,7 @@ import reactor.core.publisher.Flux;
 import reactor.core.publisher.SynchronousSink;
 
 /** Leaves out instances that have probably failed or are unhealthy, while enough others remain. */
+@Internal
 public final class PreferredInstanceListSupplier extends DelegatingServiceInstanceListSupplier {
 
     private final BalancedService service;

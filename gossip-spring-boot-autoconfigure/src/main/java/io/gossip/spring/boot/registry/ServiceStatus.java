@@ -1,7 +1,10 @@
 package io.gossip.spring.boot.registry;
 
+import io.gossip.internal.Internal;
+
 /** Changes the status of the service that this application registers. It does not need Spring Cloud's classes. */
 @FunctionalInterface
+@Internal
 public interface ServiceStatus {
 
     /**

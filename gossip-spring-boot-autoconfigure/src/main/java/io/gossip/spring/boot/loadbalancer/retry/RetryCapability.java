@@ -2,6 +2,7 @@ package io.gossip.spring.boot.loadbalancer.retry;
 
 import feign.Capability;
 import feign.Client;
+import io.gossip.internal.Internal;
 import org.springframework.aot.hint.annotation.Reflective;
 import org.springframework.cloud.openfeign.loadbalancer.FeignBlockingLoadBalancerClient;
 import org.springframework.cloud.openfeign.loadbalancer.RetryableFeignBlockingLoadBalancerClient;
@@ -12,6 +13,7 @@ import org.springframework.core.Ordered;
  *
  * <p>Public only because Feign calls it by reflection.
  */
+@Internal
 public final class RetryCapability implements Capability, Ordered {
 
     private final RefusedCalls calls;

@@ -1,5 +1,6 @@
 package io.gossip.spring.boot.loadbalancer.retry;
 
+import io.gossip.internal.Internal;
 import io.gossip.spring.boot.loadbalancer.internal.Ranking;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.context.annotation.Bean;
@@ -12,6 +13,7 @@ import org.springframework.context.annotation.Configuration;
  * <p>Public only because code that Spring generates ahead of time refers to it from a package of Spring Cloud.
  */
 @Configuration(proxyBeanMethods = false)
+@Internal
 public class RetryClientConfiguration {
 
     @Bean

@@ -1,0 +1,5 @@
+package io.gossip;
+
+import io.gossip.testing.PublicApi;
+
+final class PublicApiTest extends PublicApi {}

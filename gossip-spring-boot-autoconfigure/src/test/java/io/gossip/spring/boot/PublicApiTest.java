@@ -1,0 +1,5 @@
+package io.gossip.spring.boot;
+
+import io.gossip.testing.PublicApi;
+
+final class PublicApiTest extends PublicApi {}
