@@ -296,10 +296,6 @@
                     <version>3.4.0</version>
                 </plugin>
                 <plugin>
-                    <artifactId>maven-javadoc-plugin</artifactId>
-                    <version>3.12.0</version>
-                </plugin>
-                <plugin>
                     <artifactId>maven-shade-plugin</artifactId>
                     <version>3.6.2</version>
                 </plugin>
@@ -420,6 +416,77 @@
             <properties>
                 <excluded.tests>none</excluded.tests>
             </properties>
+        </profile>
+        <!-- For release/cut: sources, POMs without the settings of this build, and none of the checks that CI has made. -->
+        <profile>
+            <id>release</id>
+            <properties>
+                <maven.test.skip>true</maven.test.skip>
+                <errorprone.flags>-XepDisableAllChecks</errorprone.flags>
+                <nullaway.flags />
+            </properties>
+            <build>
+                <plugins>
+                    <plugin>
+                        <artifactId>maven-jar-plugin</artifactId>
+                        <configuration>
+                            <archive>
+                                <addMavenDescriptor>false</addMavenDescriptor>
+                            </archive>
+                        </configuration>
+                    </plugin>
+                    <plugin>
+                        <artifactId>maven-source-plugin</artifactId>
+                        <configuration>
+                            <archive>
+                                <addMavenDescriptor>false</addMavenDescriptor>
+                            </archive>
+                        </configuration>
+                        <executions>
+                            <execution>
+                                <goals>
+                                    <goal>jar-no-fork</goal>
+                                </goals>
+                            </execution>
+                        </executions>
+                    </plugin>
+                    <plugin>
+                        <groupId>org.codehaus.mojo</groupId>
+                        <artifactId>flatten-maven-plugin</artifactId>
+                        <version>1.8.0</version>
+                        <executions>
+                            <execution>
+                                <phase>package</phase>
+                                <goals>
+                                    <goal>flatten</goal>
+                                </goals>
+                                <configuration>
+                                    <flattenMode>ossrh</flattenMode>
+                                    <updatePomFile>false</updatePomFile>
+                                    <outputDirectory>${project.build.directory}</outputDirectory>
+                                    <flattenedPomFilename>release.pom</flattenedPomFilename>
+                                </configuration>
+                            </execution>
+                        </executions>
+                    </plugin>
+                    <!-- For Javadoc. -->
+                    <plugin>
+                        <artifactId>maven-dependency-plugin</artifactId>
+                        <executions>
+                            <execution>
+                                <phase>package</phase>
+                                <goals>
+                                    <goal>build-classpath</goal>
+                                </goals>
+                                <configuration>
+                                    <includeScope>compile</includeScope>
+                                    <outputFile>${project.build.directory}/classpath</outputFile>
+                                </configuration>
+                            </execution>
+                        </executions>
+                    </plugin>
+                </plugins>
+            </build>
         </profile>
         <!-- The older supported line: -Pspring-boot-4.1, here and for `applications`. -->
         <profile>
