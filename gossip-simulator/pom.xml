@@ -75,6 +75,12 @@
             <type>test-jar</type>
             <scope>test</scope>
         </dependency>
+        <!-- Reads the classes for that check. -->
+        <dependency>
+            <groupId>com.tngtech.archunit</groupId>
+            <artifactId>archunit</artifactId>
+            <scope>test</scope>
+        </dependency>
         <!-- The test framework. -->
         <dependency>
             <groupId>org.junit.jupiter</groupId>

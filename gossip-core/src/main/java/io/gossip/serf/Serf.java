@@ -662,8 +662,7 @@ public final class Serf implements AutoCloseable {
     }
 
     /**
-     * Tells which of the members that the application calls have died. <b>Internal:</b> this method exists for the starter, and may change
-     * or disappear in any release.
+     * Tells which of the members that the application calls have died.
      *
      * @return the same object for the whole life of this node, also after a {@link #restart}
      */
@@ -673,7 +672,7 @@ public final class Serf implements AutoCloseable {
     }
 
     /**
-     * How far the first attempt to join has got. <b>Internal:</b> this method may change or disappear in any release.
+     * How far the first attempt to join has got.
      *
      * @return another object after a {@link #restart}
      */
