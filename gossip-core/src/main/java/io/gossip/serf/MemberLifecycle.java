@@ -61,6 +61,7 @@ final class MemberLifecycle implements EventDelegate {
     private final Listeners listeners;
     private final long pruneDelayNanos;
     private final long failedNanos;
+    private final boolean keepsAllThatLeft;
     private final @Nullable ReconnectTimeouts ownTimeouts;
     private final long leftNanos;
     private final int maxMembers;
@@ -114,6 +115,7 @@ final class MemberLifecycle implements EventDelegate {
                 : new ReconnectTimeouts(config.reconnectTimeoutFor, config.reconnectTimeout(), loop, members, outbox);
         this.failedNanos = ownTimeouts == null ? config.reconnectTimeout().toNanos() : Long.MAX_VALUE;
         this.leftNanos = config.tombstoneTimeout().toNanos();
+        this.keepsAllThatLeft = config.tombstoneTimeoutIsSet;
         this.maxMembers = config.memberlist().admission().maxMembers();
         this.staying = staying;
         this.refutation = refutation;
@@ -372,11 +374,14 @@ final class MemberLifecycle implements EventDelegate {
 
     /**
      * Removes the members that left first if there are too many of them. Where each deployment brings new names, they would soon outnumber
-     * the others, in memory and in every push/pull. Must be called periodically.
+     * the others, in memory and in every push/pull. A timeout that the user has set holds for all of them. Must be called periodically.
      *
      * @param isRecent whether a member that has left must stay, because others may still have to learn of it
      */
     void reapSurplus(Predicate<String> isRecent) {
+        if (keepsAllThatLeft) {
+            return;
+        }
         List<MemberRow> left = members.gone().stream()
                 .filter(row -> row.status == MemberStatus.LEFT)
                 .toList();

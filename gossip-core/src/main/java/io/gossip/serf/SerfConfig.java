@@ -48,6 +48,7 @@ public final class SerfConfig {
     private final boolean replayEvents;
     private final int queryBuffer;
     private final boolean keepWhenCutOff;
+    final boolean tombstoneTimeoutIsSet;
     final @Nullable Predicate<List<Member>> mergeFilter;
     final @Nullable BiFunction<Member, Duration, Duration> reconnectTimeoutFor;
     private final @Nullable LocalKeys keys;
@@ -71,6 +72,7 @@ public final class SerfConfig {
         this.replayEvents = builder.replayEvents;
         this.queryBuffer = builder.queryBuffer;
         this.keepWhenCutOff = builder.keepWhenCutOff;
+        this.tombstoneTimeoutIsSet = builder.tombstoneTimeoutIsSet;
         this.mergeFilter = builder.mergeFilter;
         this.reconnectTimeoutFor = builder.reconnectTimeoutFor;
         this.keys = builder.keys;
@@ -109,6 +111,7 @@ public final class SerfConfig {
         builder.replayEvents = replayEvents;
         builder.queryBuffer = queryBuffer;
         builder.keepWhenCutOff = keepWhenCutOff;
+        builder.tombstoneTimeoutIsSet = tombstoneTimeoutIsSet;
         builder.mergeFilter = mergeFilter;
         builder.reconnectTimeoutFor = reconnectTimeoutFor;
         builder.keys = keys;
@@ -296,6 +299,7 @@ public final class SerfConfig {
         private boolean replayEvents;
         private int queryBuffer = 512;
         private boolean keepWhenCutOff = true;
+        private boolean tombstoneTimeoutIsSet;
         private @Nullable Predicate<List<Member>> mergeFilter;
         private @Nullable BiFunction<Member, Duration, Duration> reconnectTimeoutFor;
         private @Nullable LocalKeys keys;
@@ -385,14 +389,15 @@ public final class SerfConfig {
         }
 
         /**
-         * Sets how long a member that left stays in the member list. If more than 50 have left, and more than a quarter of the number of
-         * present members, the earliest ones are removed after some minutes.
+         * Sets how long a member that left stays in the member list. Unless this is set, the last 50 stay for a day, or as many as a quarter of the
+         * present members, and earlier ones for some minutes.
          *
          * @param tombstoneTimeout the new value
          * @return this builder
          */
         public Builder tombstoneTimeout(Duration tombstoneTimeout) {
             this.tombstoneTimeout = tombstoneTimeout;
+            this.tombstoneTimeoutIsSet = true;
             return this;
         }
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.memberlist.MemberlistConfig;
 import java.time.Duration;
+import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -49,10 +50,20 @@ class ReaperTest {
     @ParameterizedTest
     @CsvSource({"3, 50", "400, 100"})
     void keepsOnlyTheLastMembersThatLeftAndThoseThatAreRecent(int present, int kept) {
+        assertThat(reapedAsSurplus(new LifecycleRig(), present, kept + 3))
+                .containsExactly("REAP left-0", "REAP left-2");
+    }
+
+    @Test
+    void keepsAllMembersThatLeftIfTheUserHasSetTheirTimeout() {
+        assertThat(reapedAsSurplus(rig, 3, 53)).isEmpty();
+    }
+
+    private static List<String> reapedAsSurplus(LifecycleRig rig, int present, int left) {
         IntStream.range(0, present).forEach(i -> rig.join("present-" + i));
         rig.join("failed");
         rig.gone("failed");
-        for (int i = 0; i < kept + 3; i++) {
+        for (int i = 0; i < left; i++) {
             rig.join("left-" + i);
             rig.leaveIntent("left-" + i, 3);
             rig.gone("left-" + i);
@@ -62,7 +73,7 @@ class ReaperTest {
 
         rig.loop.run(() -> rig.lifecycle.reapSurplus("left-1"::equals));
         rig.settle();
-        assertThat(rig.events).containsExactly("REAP left-0", "REAP left-2");
+        return rig.events;
     }
 
     @Test
