@@ -42,7 +42,7 @@ public final class Catalog {
     }
 
     /**
-     * The services of members and their attachments. Not for applications: it may change in any release.
+     * The services of members and their attachments.
      *
      * @param members members in any status
      * @param metadata what has no room in their tags

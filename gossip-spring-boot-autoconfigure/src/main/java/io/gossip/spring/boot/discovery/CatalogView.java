@@ -46,6 +46,9 @@ public final class CatalogView {
         static final Converted NONE = new Converted(List.of(), new IdentityHashMap<>(), List.of());
     }
 
+    /** The services that have been looked up in one catalog, which takes ten times as long as reading this map. */
+    private record Found(Catalog catalog, Map<String, List<ServiceInstance>> instances) {}
+
     private record Names(List<String> services, Map<String, List<String>> byLowerCase) {}
 
     /** The services that have a usable instance. */
@@ -55,6 +58,7 @@ public final class CatalogView {
     private final Supplier<CompletableFuture<?>> firstJoin;
     private final LogLimiter complaints = new LogLimiter(System::nanoTime, Duration.ofMinutes(10), 100);
     private final Map<String, Converted> converted = new ConcurrentHashMap<>();
+    private volatile Found found = new Found(Catalog.EMPTY, new ConcurrentHashMap<>());
     private volatile Names names = new Names(List.of(), Map.of());
     private volatile Usable usable = new Usable(Catalog.EMPTY, List.of());
 
@@ -99,16 +103,32 @@ public final class CatalogView {
      * @param service name of the service; case matters only if another service has the same name in another case
      * @return unmodifiable; the same object until the service changes
      */
+    @SuppressWarnings("ReferenceEquality") // see the class comment
     public List<ServiceInstance> instances(String service) {
         Catalog now = catalog.current();
-        List<ServiceInstance> found = instances(now, service);
-        if (found.isEmpty()) {
-            List<String> spellings = names(now).byLowerCase.getOrDefault(service.toLowerCase(Locale.ROOT), List.of());
-            for (int i = 0; found.isEmpty() && i < spellings.size(); i++) {
-                found = instances(now, spellings.get(i));
-            }
+        Found known = found;
+        if (known.catalog != now) {
+            known = new Found(now, new ConcurrentHashMap<>());
+            found = known;
         }
-        return found;
+        List<ServiceInstance> instances = known.instances.get(service);
+        if (instances == null) {
+            instances = instances(now, service);
+            if (instances.isEmpty()) {
+                return inAnotherCase(now, service);
+            }
+            known.instances.put(service, instances);
+        }
+        return instances;
+    }
+
+    private List<ServiceInstance> inAnotherCase(Catalog now, String service) {
+        List<String> spellings = names(now).byLowerCase.getOrDefault(service.toLowerCase(Locale.ROOT), List.of());
+        List<ServiceInstance> instances = List.of();
+        for (int i = 0; instances.isEmpty() && i < spellings.size(); i++) {
+            instances = instances(now, spellings.get(i));
+        }
+        return instances;
     }
 
     /**
