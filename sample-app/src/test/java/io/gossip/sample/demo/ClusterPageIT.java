@@ -7,6 +7,8 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import io.gossip.Gossip;
 import io.gossip.GossipNode;
 import io.gossip.Profile;
+import io.gossip.discovery.internal.ProxiedInstance;
+import io.gossip.discovery.internal.ProxiedInstances;
 import io.gossip.sample.inventory.InventoryApplication;
 import io.gossip.serf.MemberStatus;
 import io.gossip.serf.Serf;
@@ -76,7 +78,7 @@ class ClusterPageIT {
 
     @Test
     @Tag("slow")
-    void pageShowsWhichInstanceCallsAvoidAndWhy(@TempDir Path directory) throws Exception {
+    void pageShowsEurekaClientsAndWhichInstanceCallsAvoid(@TempDir Path directory) throws Exception {
         Optional<Chromium> browser = Chromium.find();
         assumeTrue(browser.isPresent(), "no Chromium on the path, so the page cannot be tested");
         try (GossipNode well = member("well", Map.of("service", "orders", "port", "8081"));
@@ -94,7 +96,11 @@ class ClusterPageIT {
                                 "--gossip.bind-port=0",
                                 "--gossip.seeds=" + unwell.advertisedAddress())) {
             GossipNode node = application.getBean(GossipNode.class);
-            await().until(() -> node.catalog().instances("orders").size() == 2);
+            ProxiedInstance client = new ProxiedInstance(
+                    "legacy", "old-client", "127.0.0.1", "", 8083, false, ProxiedInstance.UP, 1, Map.of(), Map.of());
+            new ProxiedInstances(well.serf()).offer(List.of(client)).join();
+            await().until(() -> node.catalog().instances("orders").size() == 2
+                    && node.catalog().instances("legacy").size() == 1);
             assertThat(application
                             .getBean(LoadBalancerClient.class)
                             .choose("orders")
@@ -107,6 +113,7 @@ class ClusterPageIT {
                     .contains("Calls avoid the instance 127.0.0.1:8082 of orders: its health check fails")
                     .containsPattern("This began \\d+ s ago")
                     .contains("Look at its endpoint health.")
+                    .contains("<b>legacy</b>", ">old-client<")
                     .doesNotContain("Calls avoid the instance 127.0.0.1:8081");
         }
     }

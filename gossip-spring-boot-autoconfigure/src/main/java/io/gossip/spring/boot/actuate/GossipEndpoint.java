@@ -67,7 +67,7 @@ public final class GossipEndpoint {
         return new ClusterDescriptor(
                 describeSelf(),
                 serf.members().stream().map(this::describe).toList(),
-                services(serf.members(), new ServiceCatalog(serf)::instancesOf),
+                services(new ServiceCatalog(serf)),
                 serf.history().stream()
                         .map(member ->
                                 new ChangeDescriptor(member.cause().since(), member.name(), MemberLog.describe(member)))
@@ -122,6 +122,19 @@ public final class GossipEndpoint {
                 .join();
     }
 
+    private Map<String, List<InstanceDescriptor>> services(ServiceCatalog catalog) {
+        Map<String, List<InstanceDescriptor>> services = services(serf.members(), catalog::instancesOf);
+        for (String service : catalog.services()) {
+            for (ServiceInstance instance : catalog.instances(service)) {
+                if (instance.member().isEmpty()) {
+                    services.computeIfAbsent(service, first -> new ArrayList<>())
+                            .add(describe(instance, instance.suspected() ? "suspected" : "up"));
+                }
+            }
+        }
+        return services;
+    }
+
     /** Also instances of members that are leaving or have failed, which {@code DiscoveryClient} does not list. */
     static Map<String, List<InstanceDescriptor>> services(
             List<Member> members, Function<Member, List<ServiceInstance>> instancesOf) {
@@ -139,12 +152,16 @@ public final class GossipEndpoint {
 
     private static InstanceDescriptor describe(ServiceInstance instance, Member member) {
         boolean up = member.status() == MemberStatus.ALIVE;
+        return describe(instance, up ? member.suspected() ? "suspected" : "up" : text(member.status()));
+    }
+
+    private static InstanceDescriptor describe(ServiceInstance instance, String state) {
         return new InstanceDescriptor(
                 instance.instanceId(),
                 instance.member(),
                 (instance.secure() ? "https://" : "http://") + Address.text(instance.host(), instance.port()),
                 instance.metadata().get("zone"),
-                up ? member.suspected() ? "suspected" : "up" : text(member.status()),
+                state,
                 instance.metadata());
     }
 
@@ -233,7 +250,7 @@ public final class GossipEndpoint {
      * An instance of a service.
      *
      * @param id the instance's id
-     * @param member name of the member that offers it
+     * @param member name of the member that offers it; empty for a Eureka client that has registered at an agent
      * @param uri its address
      * @param zone its zone; null if it has none
      * @param state {@code up}, {@code suspected}, {@code leaving} or {@code failed}

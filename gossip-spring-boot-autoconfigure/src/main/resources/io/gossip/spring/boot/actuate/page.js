@@ -41,8 +41,13 @@ async function ask() {
 function complete({ time, cluster = {}, views = [], roundTrips, news, expectedMembers, certificate }) {
   const { self = {}, members = [], services = {}, history = [], avoided = [] } = cluster;
   const viewOf = new Map(views.map(view => [view.member, view])), instancesOf = new Map(members.map(member => [member.name, []]));
+  const guests = []; // Eureka clients, which are no members
   for (const [service, list] of Object.entries(services)) {
-    for (const instance of list) instancesOf.get(instance.member)?.push({ ...instance, service });
+    for (const instance of list) {
+      const listed = { ...instance, service };
+      if (instance.member === "") guests.push({ name: instance.id, zone: instance.zone ?? "", reportedBy: [], instances: [listed] });
+      else instancesOf.get(instance.member)?.push(listed);
+    }
   }
   for (const member of members) {
     member.instances = instancesOf.get(member.name);
@@ -54,7 +59,7 @@ function complete({ time, cluster = {}, views = [], roundTrips, news, expectedMe
   const present = members.filter(isPresent);
   const others = present.filter(member => member.name !== self.name && member.view).map(member => member.view);
   const agreeing = others.filter(view => view.agrees).length + 1, now = time ? Date.parse(time) : Date.now();
-  return { now, self, members, present, history, views: others, agreeing, roundTrips, news, expectedMembers, certificate, avoided };
+  return { now, self, members, guests, present, history, views: others, agreeing, roundTrips, news, expectedMembers, certificate, avoided };
 }
 
 function show() {
@@ -74,7 +79,7 @@ function show() {
 /* ---- the parts of the page ---- */
 
 function showSummary(state) {
-  const { self, members, present, views, agreeing, expectedMembers } = state, failed = members.filter(hasFailed).length;
+  const { self, members, guests, present, views, agreeing, expectedMembers } = state, failed = members.filter(hasFailed).length;
   const found = findings(state);
   if (found.length === 0) found.push(agreement(state));
   /* Without the time, or a screen reader would read it every second. */
@@ -94,7 +99,7 @@ function showSummary(state) {
       ? figure(present.length + (present.length < expectedMembers ? " of " : ", not ") + expectedMembers, "members", "warn") : count(new Set(present), "member"),
     figure(failed, "failed", failed > 0 && "bad"),
     views.length > 0 && figure(agreeing + " of " + present.length, "agree", agreeing < present.length && "warn"),
-    count(new Set(members.flatMap(member => member.instances.map(instance => instance.service))), "service"),
+    count(new Set([...members, ...guests].flatMap(member => member.instances.map(instance => instance.service))), "service"),
     count(new Set(present.map(member => member.zone).filter(Boolean)), "zone"));
 }
 
@@ -119,8 +124,8 @@ const levelOf = status => LEVELS[status] ?? "off";
 const chip = (status, text) => el("span", "state " + levelOf(status), text + status.replaceAll("_", " "));
 
 /* Each service with its instances by zone; with a filter, only the instances that match. */
-function showMembers({ now, self, members }, isFiltered, matches) {
-  const rows = members.filter(member => member.state !== "left").flatMap(member =>
+function showMembers({ now, self, members, guests }, isFiltered, matches) {
+  const rows = [...members, ...guests].filter(member => member.state !== "left").flatMap(member =>
     (member.instances.length > 0 ? member.instances : [{ service: "No service offered" }]).map(instance => ({
       member, instance, service: instance.service, zone: member.zone,
       status: instance.state ?? (isPresent(member) && member.suspected ? "suspected" : member.state ?? "unknown"),
