@@ -38,7 +38,7 @@ final class DirectMessages {
     /** The last death after which the process told another node with the same name, by name. */
     private final Map<String, Belief> succeeded = new HashMap<>();
 
-    private final Set<Told> told = new HashSet<>();
+    private final Map<Told, Integer> told = new HashMap<>();
 
     DirectMessages(Witness witness, Consumer<String> coverage) {
         this.witness = witness;
@@ -67,11 +67,23 @@ final class DirectMessages {
         return messages.size() == 1 && first instanceof Suspect objection && isObjection(mail, objection);
     }
 
-    /** A process with Serf sends each of its own announcements, and that it has left, once to each member. */
+    /**
+     * A process with Serf sends each of its own announcements, and that it has left, once to each member. A crashed member and its successor
+     * may have the same address.
+     */
     private boolean isOwnNews(Mail mail, String node, Message message) {
-        return node.equals(witness.name())
-                && witness.life().serf().isPresent()
-                && told.add(new Told(mail.packet().to(), message));
+        if (!node.equals(witness.name()) || witness.life().serf().isEmpty()) {
+            return false;
+        }
+        InetSocketAddress receiver = mail.packet().to();
+        int times = told.merge(new Told(receiver, message), 1, Integer::sum);
+        return times == 1 || times <= membersAt(receiver);
+    }
+
+    private long membersAt(InetSocketAddress address) {
+        return witness.life().node().members().stream()
+                .filter(member -> member.address().socketAddress().equals(address))
+                .count();
     }
 
     /** Before it declares a suspect dead, a process asks another node once, when there is just enough time for an answer. */
