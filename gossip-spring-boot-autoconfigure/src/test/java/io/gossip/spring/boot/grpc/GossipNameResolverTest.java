@@ -195,7 +195,10 @@ class GossipNameResolverTest {
         shares(3);
         assertThat(addresses()).hasSize(2);
 
-        pass(21_000);
+        // The trial begins at a random time, and the next one may be due five seconds later.
+        for (int second = 0; second < 21 && addresses().size() == 2; second++) {
+            pass(1_000);
+        }
         heartbeat();
 
         assertThat(addresses()).hasSize(3);
