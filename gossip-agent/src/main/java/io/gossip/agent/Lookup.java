@@ -84,7 +84,7 @@ final class Lookup {
         ConfigDataEnvironmentPostProcessor.applyTo(environment);
         EarlyLookup.checkNames(environment);
         Binder binder = Binder.get(environment);
-        // In both cases a look-up asks nobody, and its result would pass for an empty cluster.
+        // In both cases a look-up asks no seed, and its result would pass for an empty cluster.
         GossipProperties properties = GossipProperties.of(binder);
         AgentProperties.requireNode(properties);
         if (properties.seeds() != null && properties.seeds().isEmpty()) {

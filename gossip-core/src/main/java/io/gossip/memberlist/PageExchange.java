@@ -62,7 +62,7 @@ final class PageExchange implements Pages, Downloads.User {
         return true;
     }
 
-    /** Pages that nobody waits for are dropped. */
+    /** Pages that this node does not wait for are dropped. */
     @Override
     public void arrived(Bytes fingerprint, Bytes page) {}
 

@@ -18,8 +18,8 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * The instances that monitoring should watch: those that callers see, and those that they no longer see although nobody
- * has shut them down. An alert about a target that is down ends when the target is no longer listed.
+ * The instances that monitoring should watch: those that callers see, and those that they no longer see although they
+ * were not shut down. An alert about a target that is down ends when the target is no longer listed.
  *
  * <p>An unready member does not announce its service, so this class remembers what it offered last.
  */
