@@ -20,6 +20,9 @@ import org.jspecify.annotations.Nullable;
  * <p>May be called from any thread. The future of a change completes after the change has been saved, on the thread
  * that wrote the file. If the file cannot be written, the future fails with an {@link IOException}, but the change
  * remains in effect; repeating the call tries to write the file again.
+ *
+ * <p>The file comes second, as in Go, because key files often cannot be written, and a rotation that stopped there
+ * would leave the cluster between two keys.
  */
 public final class LocalKeys {
 

@@ -29,6 +29,9 @@ import org.slf4j.LoggerFactory;
  * within a few transmissions. A node that has learned of many members since its last exchange, for example because it
  * has just joined, therefore starts the next exchange early, and repeats that until it learns little new. This never
  * happens in a cluster that does not grow.
+ *
+ * <p>Without that rule, 50 nodes that join at once need 35 to 60 s in one try of eight. If every member started an
+ * exchange after every join, each newcomer would cost as many push/pulls as there are members.
  */
 final class AntiEntropy implements MemberTable.Listener {
 

@@ -23,6 +23,9 @@ import org.jspecify.annotations.Nullable;
  * <p>Each packet gets at most one answer, however many accusations it contains. Only members get one, at their
  * announced address, and only if the packet came from that IP address; the port may differ behind NAT. Each packet also
  * causes at most one message to a returning node, at its last known address.
+ *
+ * <p>These limits keep an attacker from using corrections to amplify traffic. A node that died recently is told only if
+ * it announces incarnation 1, as new processes do; telling the others too would raise the number of false positives.
  */
 final class Corrections {
 

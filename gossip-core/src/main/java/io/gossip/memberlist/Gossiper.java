@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class Gossiper {
 
-    /** Maximum number of rounds in an interval. */
+    /** Maximum number of rounds in an interval. Four spread an update no faster. */
     private static final int ROUNDS_AT_MOST = 3;
 
     private final EventLoop loop;

@@ -11,6 +11,8 @@ import java.net.InetAddress;
  * <p>A node refutes an accusation with the next higher incarnation, so an attacker who drives it to the highest one
  * silences it. The last sixteenth of the range can therefore only be entered in small steps; no correct node ever gets
  * that far.
+ *
+ * <p>A counter that starts from the clock in seconds reaches that range in 2097.
  */
 final class Plausibility {
 

@@ -32,7 +32,9 @@ import org.slf4j.LoggerFactory;
  * rule to lost members (serf protocol reference, section 6.10).
  *
  * <p>A seed is joined whichever node answers there, because the user has configured the address. A lost member has to
- * answer a ping by name first, because its address may now belong to another cluster.
+ * answer a ping by name first, because its address may now belong to another cluster. One that returns under a new name
+ * is therefore found through the seeds. A seed that announces another address than the configured one counts as missing,
+ * which costs one push/pull for each maximum delay.
  *
  * <p>The delay between two attempts doubles up to a limit, and is shortened at random by up to a half, so that nodes
  * that start together do not retry in step. A node that is <em>alone</em> tries all seeds in parallel each time, and a

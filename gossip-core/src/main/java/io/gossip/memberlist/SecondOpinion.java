@@ -15,6 +15,9 @@ import java.util.List;
  * <p>Only the node that raised the suspicion asks the suspect itself, which may have been cut off for a moment and not
  * know that it is accused. All others ask a random member: otherwise they would all contact an overloaded member at the
  * same time.
+ *
+ * <p>The question is asked one probe timeout before the suspicion ends. A push/pull would answer it too, but would cost
+ * a cluster of 1,000 members 80 MB for each death.
  */
 final class SecondOpinion {
 

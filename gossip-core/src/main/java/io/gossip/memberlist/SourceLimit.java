@@ -12,6 +12,9 @@ import java.util.Map;
  * packet therefore costs one look-up, and the longest burst is two buckets instead of one. Only the addresses seen last
  * are remembered. An address that floods this node is always among them, and a forgotten address starts again with a
  * full bucket.
+ *
+ * <p>A node normally receives about 30 packets a second. The default limit is far higher because 10,000 nodes behind
+ * one NAT gateway may answer a query at once.
  */
 final class SourceLimit {
 

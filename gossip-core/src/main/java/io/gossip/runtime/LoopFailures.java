@@ -16,6 +16,10 @@ import org.slf4j.LoggerFactory;
  * {@link #INTERVAL}, because it then fails permanently.
  *
  * <p>All failures are logged at a limited rate. Owned by the loop, except for {@link #fatal()}.
+ *
+ * <p>A heartbeat would not replace this: a node whose jar was replaced may still answer pings, but have lost its
+ * timers. Exceptions caused by input are not recorded here, so that ten bad packets cannot take an application out of
+ * service.
  */
 @Internal
 public final class LoopFailures {

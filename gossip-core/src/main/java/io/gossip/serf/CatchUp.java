@@ -22,6 +22,9 @@ import org.slf4j.LoggerFactory;
 /**
  * Sends members the user events of this node that they have missed, over one stream after another. A member that confirms none for a minute
  * does not get them, and their futures fail.
+ *
+ * <p>The author waits for a member that is {@link #MOST_MISSED} events behind only while that member keeps confirming,
+ * so that one hanging listener does not stop the cluster.
  */
 final class CatchUp {
 

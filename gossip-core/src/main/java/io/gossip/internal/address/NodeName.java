@@ -15,6 +15,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Address and port make the name unique in the cluster, and a restarted node gets the same name again. The host name is only there for
  * readers.
+ *
+ * <p>With a new name at each start, a failed member would stay behind for a day. Host name and port alone collide on
+ * cloned machines.
  */
 public final class NodeName {
 

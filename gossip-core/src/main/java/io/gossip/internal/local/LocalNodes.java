@@ -32,6 +32,8 @@ import org.slf4j.LoggerFactory;
  * <p>Each process holds locks on its files, which the operating system releases when the process ends. A file without a lock is therefore
  * stale, and the next process that sees it deletes it. If the directory cannot be read or written, nodes are only found on the default
  * ports. Containers that share {@code java.io.tmpdir} but not the network have separate directories in it.
+ *
+ * <p>Multicast is no alternative: it leaves the machine, and most clouds lack it.
  */
 final class LocalNodes {
 

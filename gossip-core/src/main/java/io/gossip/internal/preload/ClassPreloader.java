@@ -35,6 +35,8 @@ import java.util.concurrent.ThreadFactory;
  * network, the other creates Netty's sockets. The real start then finds the classes loaded, or waits for one that is being loaded. It
  * depends on nothing else here, and no user settings or user code are involved. Once the classes are loaded, a run takes a fraction of a
  * millisecond, so it is simply repeated for every node.
+ *
+ * <p>A list of class names instead would need maintenance, and would link no lambdas.
  */
 public final class ClassPreloader {
 
