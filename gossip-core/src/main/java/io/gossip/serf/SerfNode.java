@@ -10,6 +10,7 @@ import io.gossip.memberlist.MemberlistNode;
 import io.gossip.runtime.ConfigurationException;
 import io.gossip.runtime.EventLoop;
 import io.gossip.runtime.LogLimiter;
+import io.gossip.runtime.NamedList;
 import io.gossip.runtime.Outbox;
 import io.gossip.runtime.Timer;
 import io.gossip.snapshot.Snapshot;
@@ -280,6 +281,15 @@ public final class SerfNode {
      */
     public MemberlistNode memberlist() {
         return memberlist;
+    }
+
+    /**
+     * The members as applications see them. Must not be called before the step in which the node starts has ended.
+     *
+     * @return the same object until they change
+     */
+    public NamedList<Member> members() {
+        return members.view().members();
     }
 
     /**

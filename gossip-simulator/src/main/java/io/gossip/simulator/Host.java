@@ -1,5 +1,6 @@
 package io.gossip.simulator;
 
+import io.gossip.internal.Internal;
 import io.gossip.memberlist.MemberlistConfigBuilder;
 import io.gossip.virtual.VirtualNetwork;
 import io.gossip.virtual.VirtualTransport;
@@ -159,6 +160,12 @@ public final class Host {
     /** {@return all processes of this host, the oldest first and the running one included} */
     public List<Life> lives() {
         return List.copyOf(lives);
+    }
+
+    /** Frees the memory of the processes of a host on which none starts again. */
+    @Internal
+    public void forgetLives() {
+        lives.clear();
     }
 
     /** {@return the name of the host, which is the default name of its nodes: {@code n1}, {@code n2} and so on, or {@code stranger1}} */

@@ -2,6 +2,7 @@ package io.gossip.simulator.cli;
 
 import io.gossip.simulator.lifeguard.LifeguardCommand;
 import io.gossip.simulator.rumour.RumourCommand;
+import io.gossip.simulator.waves.WavesCommand;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.HelpCommand;
@@ -22,6 +23,7 @@ import picocli.CommandLine.Spec;
             ReplayCommand.class,
             LifeguardCommand.class,
             RumourCommand.class,
+            WavesCommand.class,
             HelpCommand.class
         },
         mixinStandardHelpOptions = true,

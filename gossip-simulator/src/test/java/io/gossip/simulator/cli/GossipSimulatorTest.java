@@ -94,7 +94,8 @@ class GossipSimulatorTest {
     @Test
     void allCommandsAreRegistered() {
         assertThat(GossipSimulator.commandLine().getSubcommands())
-                .containsOnlyKeys("run", "scenario", "chaos", "replay", "lifeguard", "rumour", "faults", "help");
+                .containsOnlyKeys(
+                        "run", "scenario", "chaos", "replay", "lifeguard", "rumour", "waves", "faults", "help");
     }
 
     @Test

@@ -1,0 +1,81 @@
+package io.gossip.simulator.waves;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.gossip.simulator.Life;
+import io.gossip.simulator.faults.Loss;
+import java.time.Duration;
+import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+class WavesTest {
+
+    @Test
+    void callersKnowOfADeploymentInTimeAlthoughPacketsAreLost() {
+        Row row = new Row(150);
+        Waves.deploy(new Cluster(1, 0.01).formed(150), row);
+
+        assertThat(row.misses).isEmpty();
+    }
+
+    @Test
+    void aDeploymentThatCallersLearnOfLateMissesItsDeadlines() {
+        Cluster cluster = new Cluster(1, 0).formed(10);
+        cluster.simulation.after(
+                Duration.ofMillis(3900), () -> cluster.simulation.inject(new Loss(1), Duration.ofSeconds(3)));
+        Row row = new Row(10);
+        Waves.deploy(cluster, row);
+
+        assertThat(row.misses)
+                .anyMatch(miss -> miss.matches("10 members: 'old has left' took .* s, but the deadline is 1 s"))
+                .anyMatch(miss -> miss.matches("10 members: 'new is offered' took .* s, but the deadline is 2 s"));
+    }
+
+    @Test
+    void aMemberThatStopsWithoutLeavingIsTakenForFailedByEachCaller() {
+        Cluster cluster = new Cluster(1, 0).formed(5);
+        Life stopped = cluster.simulation.running().get(4);
+        stopped.host().shutdown();
+        cluster.simulation.advance(Duration.ofSeconds(30));
+        Row row = new Row(5);
+        Waves.checkNoFailures(cluster, row);
+
+        assertThat(row.misses).singleElement().asString().startsWith("5 members: 4 times");
+    }
+
+    @Test
+    void callersAvoidADeafMemberWhileItIsDeafAndCallItAgainAfterwards() {
+        Row row = new Faulty(new Cluster(1, 0).formed(20)).run(Faulty.Kind.DEAF);
+
+        assertThat(row.cells).containsEntry("healthy dead", "0");
+        assertThat(Double.parseDouble(row.cells.get("called again"))).isBetween(1.0, 3.0);
+        assertThat(row.cells.get("called")).matches("1?\\d %");
+    }
+
+    /** The heap of a JVM that runs other tests says little, so the members that the nodes list stand in for it. */
+    @Test
+    @Tag("slow")
+    void deploymentsLeaveNothingBehind() {
+        Cluster cluster = new Cluster(1, 0);
+        Row row = new Day(
+                        cluster,
+                        100,
+                        () -> cluster.simulation.running().stream()
+                                .mapToLong(life ->
+                                        1000L * Cluster.members(life).all().size())
+                                .sum())
+                .run(6);
+
+        assertThat(row.cells).containsEntry("replaced", "120").containsEntry("listed", "100 to 150");
+        assertThat(row.misses).isEmpty();
+    }
+
+    @Test
+    void aHeapThatKeepsGrowingMissesTheLimit() {
+        AtomicLong heap = new AtomicLong();
+        Row row = new Day(new Cluster(1, 0), 5, () -> heap.addAndGet(1_000_000)).run(1);
+
+        assertThat(row.misses).containsExactly("5 members: 'heap, KB' grew 2.00 times, but the limit is 1.5");
+    }
+}
