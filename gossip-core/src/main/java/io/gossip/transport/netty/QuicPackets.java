@@ -6,6 +6,8 @@ import java.nio.ByteBuffer;
 /**
  * Tells apart the packets that arrive at one UDP port: those of memberlist, those of QUIC connections that this node
  * has opened, and those of connections that it accepts (protocol reference, section 6.10). Needs no QUIC library.
+ *
+ * <p>QUIC packets of unknown connections are dropped silently, because every restarted node receives some.
  */
 final class QuicPackets {
 

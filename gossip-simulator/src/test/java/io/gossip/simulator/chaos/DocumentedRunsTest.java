@@ -49,7 +49,8 @@ class DocumentedRunsTest {
     @Test
     void everyPartOfARunInOneLineIsExplained() throws IOException {
         String manual = Files.readString(MANUAL);
-        String table = manual.substring(manual.indexOf("| part | meaning |"), manual.indexOf("| | rule |"));
+        int start = manual.indexOf("| part | meaning |");
+        String table = manual.substring(start, manual.indexOf("\n\n", start));
 
         assertThat(RunText.PARTS).allSatisfy(part -> assertThat(table).containsPattern("`" + part + "\\b"));
     }
