@@ -3,10 +3,8 @@ package io.gossip.serf;
 import io.gossip.runtime.Printable;
 import io.gossip.wire.Address;
 import io.gossip.wire.Versions;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -66,7 +64,7 @@ public record Member(
      * @param cause why it is in this state, and since when
      */
     public Member {
-        tags = Collections.unmodifiableMap(new TreeMap<>(tags));
+        tags = SortedTags.copyOf(tags);
     }
 
     private List<Object> identity() {

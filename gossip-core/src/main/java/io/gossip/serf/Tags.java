@@ -6,7 +6,6 @@ import io.gossip.wire.MsgpackWriter;
 import io.gossip.wire.WireException;
 import io.gossip.wire.WireOutput;
 import java.nio.charset.StandardCharsets;
-import java.util.Collections;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Consumer;
@@ -67,12 +66,13 @@ public final class Tags {
         MsgpackReader reader = new MsgpackReader(meta.asBuffer().position(1));
         try {
             for (int left = reader.readMapHeader(); left > 0; left--) {
-                String key = reader.readString(LIMIT);
-                tags.put(key, reader.readString(LIMIT));
+                // Most members have the same keys, and many the same values.
+                String key = reader.readString(LIMIT).intern();
+                tags.put(key, reader.readString(LIMIT).intern());
             }
         } catch (WireException broken) {
             complaints.accept(broken.getMessage());
         }
-        return Collections.unmodifiableMap(tags);
+        return SortedTags.copyOf(tags);
     }
 }

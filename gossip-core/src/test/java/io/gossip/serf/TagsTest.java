@@ -3,9 +3,13 @@ package io.gossip.serf;
 import static io.gossip.serf.Vectors.ascii;
 import static io.gossip.serf.Vectors.hex;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import io.gossip.wire.Address;
 import io.gossip.wire.Bytes;
+import io.gossip.wire.Versions;
+import java.util.HashMap;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -25,6 +29,30 @@ class TagsTest {
         String bytes = "ff81a16bda0028" + Vectors.FORTY_X;
         assertThat(hex(Tags.encode(Map.of("k", "x".repeat(40))))).isEqualTo(bytes);
         assertThat(Tags.decode(hex(bytes))).isEqualTo(Map.of("k", "x".repeat(40)));
+    }
+
+    @Test
+    void membersShareDecodedTagsAndTheirTexts() {
+        Map<String, String> tags = Tags.decode(Tags.encode(Map.of("zone", "east", "port", "80")));
+        Map<String, String> others = Tags.decode(Tags.encode(Map.of("zone", "east")));
+        assertThat(others.get("zone")).isSameAs(tags.get("zone"));
+        assertThat(member(tags).tags()).isSameAs(tags);
+    }
+
+    @Test
+    void theTagsOfAMemberAreASortedCopyThatCannotBeModified() {
+        Map<String, String> given = new HashMap<>(Map.of("zone", "east", "port", "80", "a", ""));
+        Map<String, String> tags = member(given).tags();
+        assertThat(tags).isEqualTo(given).hasSameHashCodeAs(given).doesNotContainKey("b");
+        given.clear();
+        assertThat(tags).hasToString("{a=, port=80, zone=east}");
+        assertThatThrownBy(tags::clear).isInstanceOf(UnsupportedOperationException.class);
+        assertThatThrownBy(() -> tags.replaceAll((key, value) -> "")).isInstanceOf(UnsupportedOperationException.class);
+    }
+
+    private static Member member(Map<String, String> tags) {
+        return new Member(
+                "a", Address.of(hex("0a000001"), 1), tags, MemberStatus.ALIVE, new Versions(1, 5, 2, 2, 5, 5), 1);
     }
 
     @Test
