@@ -1,8 +1,10 @@
 package io.gossip.serf;
 
 import io.gossip.memberlist.SeedAddress;
+import io.gossip.runtime.NamedList;
 import io.gossip.runtime.Outbox;
 import io.gossip.snapshot.SnapshotFile;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -20,8 +22,8 @@ final class Recorder {
     private final @Nullable SnapshotFile file;
     private final Outbox outbox;
 
-    /** Only used by the dispatcher. */
-    private Members.@Nullable View recorded;
+    /** All members when this run last wrote some; only used by the dispatcher. */
+    private List<Member> recorded = List.of();
 
     Recorder(@Nullable SnapshotFile file, Outbox outbox) {
         this.file = file;
@@ -68,13 +70,34 @@ final class Recorder {
     private void write(SnapshotFile to, Members.View view) {
         if (view.self().status() != MemberStatus.ALIVE) {
             to.left();
-        } else if (!view.equals(recorded)) {
-            recorded = view;
-            to.members(view.members().all().stream()
-                    .filter(member -> member.status() == MemberStatus.ALIVE
-                            && !member.name().equals(view.self().name()))
-                    .map(member -> SeedAddress.of(member.name(), member.address()))
-                    .toList());
+            return;
         }
+        List<Member> all = view.members().all();
+        if (all.stream().noneMatch(member -> isOtherAlive(member, view))) {
+            return; // the last ones remain
+        }
+        List<SeedAddress> before = new ArrayList<>();
+        List<SeedAddress> after = new ArrayList<>();
+        NamedList.changes(recorded, all, Member::name, (old, now) -> {
+            addIfOtherAlive(old, view, before);
+            addIfOtherAlive(now, view, after);
+        });
+        if (recorded.isEmpty()) {
+            to.members(after); // replaces those of the last run
+        } else {
+            to.membersChanged(before, after);
+        }
+        recorded = all;
+    }
+
+    private static void addIfOtherAlive(@Nullable Member member, Members.View view, List<SeedAddress> into) {
+        if (member != null && isOtherAlive(member, view)) {
+            into.add(SeedAddress.of(member.name(), member.address()));
+        }
+    }
+
+    private static boolean isOtherAlive(Member member, Members.View view) {
+        return member.status() == MemberStatus.ALIVE
+                && !member.name().equals(view.self().name());
     }
 }

@@ -154,13 +154,23 @@ public final class Snapshot {
     }
 
     /**
+     * The lines that change some of the recorded members.
+     *
+     * @param before those that were alive, by name
+     * @param after those that are alive now, by name
+     */
+    static List<String> changes(Map<String, SeedAddress> before, Map<String, SeedAddress> after) {
+        return changes(before, after, ALIVE);
+    }
+
+    /**
      * The lines that change the recorded lost members to the given ones. Those that are recorded as alive stay so.
      *
      * @param failed by name
      */
     List<String> changesToLost(Map<String, SeedAddress> failed) {
         Map<String, SeedAddress> others = new LinkedHashMap<>(failed);
-        others.keySet().removeAll(members.keySet());
+        others.keySet().removeIf(members::containsKey);
         return changes(lost, others, LOST);
     }
 

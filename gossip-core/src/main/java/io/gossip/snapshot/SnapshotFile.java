@@ -1,5 +1,6 @@
 package io.gossip.snapshot;
 
+import io.gossip.internal.Internal;
 import io.gossip.memberlist.SeedAddress;
 import io.gossip.runtime.ConfigurationException;
 import java.io.FileOutputStream;
@@ -183,6 +184,17 @@ public final class SnapshotFile implements AutoCloseable {
         if (!byName.isEmpty()) {
             append(snapshot.changesTo(byName));
         }
+    }
+
+    /**
+     * Records a change of some members, without reading the others.
+     *
+     * @param before those of them that are recorded as alive
+     * @param after those of them that are alive now
+     */
+    @Internal
+    public synchronized void membersChanged(List<SeedAddress> before, List<SeedAddress> after) {
+        append(Snapshot.changes(byName(before), byName(after)));
     }
 
     /**

@@ -2,10 +2,14 @@ package io.gossip.serf;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gossip.snapshot.SnapshotFile;
 import io.gossip.testing.Allocation;
+import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.function.BiConsumer;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** A change takes about as much work in a large cluster as in a small one. Allocated memory shows that without a clock. */
 class CostOfChangeTest {
@@ -21,6 +25,29 @@ class CostOfChangeTest {
             rig.suspected(name);
             rig.gone(name);
         });
+    }
+
+    @Test
+    void recordingAChangeInTheSnapshotFileCostsTheSameInAnyCluster(@TempDir Path folder) {
+        assertThat(costOfRecording(3_000, folder)).isLessThan(costOfRecording(300, folder) * 3 / 2);
+    }
+
+    private static long costOfRecording(int size, Path folder) {
+        try (SnapshotFile file = SnapshotFile.open(folder.resolve("snapshot" + size), () -> 0)) {
+            LifecycleRig rig = new LifecycleRig();
+            Recorder recorder = new Recorder(file, rig.outbox);
+            for (int i = 0; i < size; i++) {
+                rig.join("n" + i);
+            }
+            int[] next = {size};
+            long cost = Allocation.of(() -> {
+                rig.join("n" + next[0]++);
+                recorder.published(rig.members, List::of, 0, 0);
+                rig.settle();
+            });
+            assertThat(file.snapshot().members()).hasSize(next[0]);
+            return cost;
+        }
     }
 
     private static void assertSameCost(BiConsumer<LifecycleRig, String> change) {
