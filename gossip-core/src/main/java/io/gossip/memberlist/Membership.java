@@ -299,6 +299,9 @@ final class Membership {
             return;
         }
         MemberEntry entry = table.get(message.node());
+        if (entry != null && !aboutSelf && !entry.isNews(message)) {
+            return; // nearly all of gossip and of a push/pull
+        }
         boolean moved = entry != null && !entry.address.equals(message.address());
         // The known address is equal, and has its socket address cached.
         Address address = entry == null || moved ? message.address() : entry.address;
@@ -323,7 +326,7 @@ final class Membership {
             }
             return;
         }
-        if (aboutSelf ? message.incarnation() < entry.incarnation : !entry.isNews(message)) {
+        if (aboutSelf && message.incarnation() < entry.incarnation) {
             return;
         }
         metrics.aliveAccepted();

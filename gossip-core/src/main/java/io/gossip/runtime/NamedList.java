@@ -138,11 +138,7 @@ public final class NamedList<T> {
                 continue;
             }
             int order = nameOf.apply(old.peek()).compareTo(nameOf.apply(now.peek()));
-            T one = order <= 0 ? old.next() : null;
-            T other = order >= 0 ? now.next() : null;
-            if (one != other) {
-                each.accept(one, other);
-            }
+            each.accept(order <= 0 ? old.next() : null, order >= 0 ? now.next() : null);
         }
         old.forEachRemaining(removed -> each.accept(removed, null));
         now.forEachRemaining(added -> each.accept(null, added));
@@ -269,14 +265,18 @@ public final class NamedList<T> {
             return thing;
         }
 
-        /** Moves both cursors to their next run if they are at the start of the same one. */
+        /** Moves both cursors on if they are at the start of the same run, or at the same object. */
         boolean skipShared(Cursor<T> other) {
-            boolean shared = place == 0 && other.place == 0 && list.runs[run] == other.list.runs[other.run];
-            if (shared) {
+            if (place == 0 && other.place == 0 && list.runs[run] == other.list.runs[other.run]) {
                 run++;
                 other.run++;
+            } else if (peek() == other.peek()) {
+                next();
+                other.next();
+            } else {
+                return false;
             }
-            return shared;
+            return true;
         }
     }
 }

@@ -7,9 +7,11 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
@@ -40,6 +42,10 @@ final class Members {
 
     private final String selfName;
     private final TreeMap<String, MemberRow> rows = new TreeMap<>();
+
+    /** The same rows. Every message about a member looks one up, which in the tree would compare ten names among a thousand. */
+    private final Map<String, MemberRow> byName = new HashMap<>();
+
     private final Deque<Member> history = new ArrayDeque<>();
     private final List<Selection> selections = new ArrayList<>();
 
@@ -69,7 +75,7 @@ final class Members {
 
     /** Whether a member of that name has neither left nor failed. */
     boolean isPresent(String name) {
-        MemberRow row = rows.get(name);
+        MemberRow row = byName.get(name);
         return row != null && !row.isGone();
     }
 
@@ -80,7 +86,7 @@ final class Members {
 
     @Nullable
     MemberRow get(String name) {
-        return rows.get(name);
+        return byName.get(name);
     }
 
     /** All rows, sorted by name. The table must not be changed during an iteration. */
@@ -106,11 +112,13 @@ final class Members {
 
     void add(MemberRow row) {
         rows.put(row.name, row);
+        byName.put(row.name, row);
         changed(row);
     }
 
     void remove(MemberRow row) {
         rows.remove(row.name);
+        byName.remove(row.name);
         unpublished.add(row.name);
         selections.forEach(selection -> selection.rows.remove(row));
     }
@@ -149,7 +157,7 @@ final class Members {
 
     /** How many other members have neither left nor failed. */
     int presentOthers() {
-        return rows.size() - gone.size() - (rows.containsKey(selfName) ? 1 : 0);
+        return rows.size() - gone.size() - (byName.containsKey(selfName) ? 1 : 0);
     }
 
     /** Whether any other member is present. */
@@ -178,13 +186,13 @@ final class Members {
 
     /** Makes the current state visible to all threads. Returns whether it has changed. */
     boolean publish() {
-        MemberRow self = rows.get(selfName);
+        MemberRow self = byName.get(selfName);
         if (unpublished.isEmpty() || self == null) {
             return false;
         }
         for (Iterator<String> names = unpublished.iterator(); names.hasNext(); names.remove()) {
             String name = names.next();
-            MemberRow row = rows.get(name);
+            MemberRow row = byName.get(name);
             published = row == null ? published.without(name) : published.with(row.snapshot());
         }
         if (publishedHistory == null) {

@@ -65,7 +65,7 @@ class NamedListTest {
                 },
                 (old, now) -> found.add(now));
         assertThat(found).containsExactly(changed);
-        assertThat(looks).hasValueLessThan(200);
+        assertThat(looks).hasValue(2);
     }
 
     @Test
