@@ -2,27 +2,35 @@ package io.gossip;
 
 import io.gossip.discovery.Catalog;
 import io.gossip.runtime.NamedList;
+import io.gossip.runtime.Printable;
 import io.gossip.serf.Member;
 import io.gossip.serf.internal.Attached;
 import io.gossip.serf.internal.Attachment.Kind;
 import io.gossip.serf.internal.Page;
 import io.gossip.wire.Bytes;
+import io.gossip.wire.WireException;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Completes the services that a program has found in the tags of a cluster of which it is not a member. */
 final class AttachmentLookup {
+
+    private static final Logger log = LoggerFactory.getLogger(AttachmentLookup.class);
 
     private record Announced(Member member, Kind kind, Bytes root) {}
 
     private final List<Announced> announced = new ArrayList<>();
     private final Map<Bytes, Page> pages = new HashMap<>();
+    private final AtomicBoolean warned = new AtomicBoolean();
 
     private AttachmentLookup() {}
 
@@ -64,7 +72,15 @@ final class AttachmentLookup {
         }
         wanted.keySet().removeAll(pages.keySet());
         if (!wanted.isEmpty()) {
-            fetch.apply(wanted).forEach((fingerprint, content) -> pages.put(fingerprint, new Page(content)));
+            fetch.apply(wanted)
+                    .forEach((fingerprint, content) -> pages.put(fingerprint, new Page(content, this::warn)));
+        }
+    }
+
+    /** A look-up has no meters, and logs only its first malformed page. */
+    private void warn(WireException why) {
+        if (warned.compareAndSet(false, true)) {
+            log.warn("Dropped a part of what a member offers: {}", Printable.of(String.valueOf(why.getMessage())));
         }
     }
 

@@ -36,11 +36,16 @@ final class Chains implements Downloads.User {
     /** By fingerprint, the oldest first. */
     private final Map<Bytes, Bytes> kept = new LinkedHashMap<>();
 
-    Chains(MemberlistConfig config, EventLoop loop, MemberTable table, Supplier<StreamClient> streams) {
+    Chains(
+            MemberlistConfig config,
+            EventLoop loop,
+            MemberTable table,
+            Supplier<StreamClient> streams,
+            BadInput badInput) {
         this.config = config;
         this.table = table;
         this.downloads = new Downloads(config, loop, streams, this);
-        this.pages = new PageExchange(config, loop, table, streams);
+        this.pages = new PageExchange(config, loop, table, streams, badInput);
     }
 
     /** The chain, or no bytes if it is not here. */

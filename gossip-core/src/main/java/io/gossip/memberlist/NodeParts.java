@@ -85,7 +85,7 @@ final class NodeParts implements Transport.Handler {
         BroadcastQueue membershipNews = addBroadcastQueue();
         boolean certified = transport.hasCertificate();
         Plausibility plausibility = new Plausibility(config.admission(), table, badInput);
-        Chains chains = new Chains(config, loop, table, this::streamClient);
+        Chains chains = new Chains(config, loop, table, this::streamClient, badInput);
         this.pages = chains.pages;
         this.proofs =
                 new Proofs(config, environment.identities(), codec, table, chains, sender, plausibility, warnings);

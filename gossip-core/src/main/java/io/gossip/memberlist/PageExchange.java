@@ -4,6 +4,7 @@ import io.gossip.memberlist.internal.Pages;
 import io.gossip.runtime.EventLoop;
 import io.gossip.wire.Bytes;
 import io.gossip.wire.NodeState;
+import io.gossip.wire.WireException;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.function.Supplier;
@@ -15,12 +16,19 @@ final class PageExchange implements Pages, Downloads.User {
     private final MemberlistConfig config;
     private final MemberTable table;
     private final Downloads downloads;
+    private final BadInput badInput;
     private @Nullable Store store;
 
-    PageExchange(MemberlistConfig config, EventLoop loop, MemberTable table, Supplier<StreamClient> streams) {
+    PageExchange(
+            MemberlistConfig config,
+            EventLoop loop,
+            MemberTable table,
+            Supplier<StreamClient> streams,
+            BadInput badInput) {
         this.config = config;
         this.table = table;
         this.downloads = new Downloads(config, loop, streams, this);
+        this.badInput = badInput;
     }
 
     @Override
@@ -43,6 +51,11 @@ final class PageExchange implements Pages, Downloads.User {
             downloads.await(want.fingerprint(), want.then());
         }
         downloads.fetch();
+    }
+
+    @Override
+    public void rejected(InetSocketAddress owner, WireException why) {
+        badInput.rejected(owner, why);
     }
 
     @Override

@@ -13,6 +13,8 @@ import io.gossip.serf.internal.Attachment.Kind;
 import io.gossip.serf.internal.Attachments.Snapshot;
 import io.gossip.serf.internal.Page;
 import io.gossip.wire.Bytes;
+import io.gossip.wire.WireException;
+import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -23,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -262,13 +265,23 @@ final class AttachmentTracker implements Pages.Store {
     }
 
     private Pages.Want want(Row row, Bytes fingerprint) {
-        return new Pages.Want(fingerprint, row.member.address().socketAddress(), content -> {
+        InetSocketAddress owner = row.member.address().socketAddress();
+        return new Pages.Want(fingerprint, owner, content -> {
             row.searched.remove(fingerprint);
             if (!content.isEmpty() && rows.get(row.key) == row) {
-                cache.put(fingerprint, content);
+                cache.put(fingerprint, new Page(content, why -> reject(owner, why)));
                 update(row);
             }
         });
+    }
+
+    /** Called on any thread. The fingerprint shows that the owner has written the page, whichever member has sent it. */
+    private void reject(InetSocketAddress owner, WireException why) {
+        try {
+            loop.execute(() -> exchange.rejected(owner, why));
+        } catch (RejectedExecutionException ended) {
+            log.debug("The node ended before a malformed page was reported", why);
+        }
     }
 
     private void become(Row row, State state) {

@@ -37,8 +37,8 @@ final class PageCache {
     }
 
     /** Keeps a page, unless those in use leave no room for it. */
-    void put(Bytes fingerprint, Bytes content) {
-        int size = content.length() + OVERHEAD;
+    void put(Bytes fingerprint, Page page) {
+        int size = size(page);
         if (pages.containsKey(fingerprint)) {
             return;
         }
@@ -46,7 +46,7 @@ final class PageCache {
             sweep();
         }
         if (bytes + size <= MAX_BYTES) {
-            pages.put(fingerprint, new Page(content));
+            pages.put(fingerprint, page);
             bytes += size;
         }
     }

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 class ChainsTest {
 
     private final Rig rig = new Rig();
-    private final Chains chains = new Chains(rig.config, rig.loop, rig.table, () -> rig.streamClient);
+    private final Chains chains = new Chains(rig.config, rig.loop, rig.table, () -> rig.streamClient, rig.badInput);
     private final Plausibility plausibility = new Plausibility(rig.config.admission(), rig.table, rig.badInput);
     private final Chained identities = new Chained(chain(0, 400, 400), true);
     private final Proofs proofs =

@@ -219,6 +219,26 @@ class AttachmentsTest {
         }
 
         @Test
+        void eachMalformedPageIsCountedOnceAndTheLogIsLimited() {
+            try (RecordedLog log = new RecordedLog()) {
+                for (byte i = 1; i <= 3; i++) {
+                    attach(a, Attachment.ofMetadata(Bytes.of(new byte[] {(byte) 0xDF, 0x7F, 0, 0, i})));
+                    pass();
+                }
+                attach(b, Attachment.ofInstances(List.of(Bytes.of(new byte[] {(byte) 0x9A, 1, 2}))));
+                pass();
+                assertThat(new ProxiedInstances(caller).all()).isEmpty();
+                pass();
+
+                assertThat(caller.rejectedInputs()).isEqualTo(4);
+                assertThat(log.messagesOf("BadInput"))
+                        .satisfiesExactly(
+                                first -> assertThat(first).contains("10.0.0.2:7946: malformed metadata"),
+                                second -> assertThat(second).contains("10.0.0.3:7946: a malformed instance"));
+            }
+        }
+
+        @Test
         void aGoNodeIsNotAsked() {
             cluster.startLikeGo("go", 4, 1);
             cluster.time.advance(Duration.ofSeconds(2));

@@ -3,6 +3,7 @@ package io.gossip.serf;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.memberlist.internal.Pages;
+import io.gossip.serf.internal.Page;
 import io.gossip.wire.Bytes;
 import java.nio.ByteBuffer;
 import java.util.HashSet;
@@ -21,7 +22,7 @@ class PageCacheTest {
     @Test
     void keepsPagesInUseAndTheLatestOfTheOthers() {
         used.add(name(0));
-        IntStream.range(0, 1_000).forEach(i -> cache.put(name(i), FULL_PAGE));
+        IntStream.range(0, 1_000).forEach(i -> cache.put(name(i), new Page(FULL_PAGE)));
 
         assertThat(cache.get(name(0))).isNotNull();
         assertThat(cache.get(name(999))).isNotNull();
@@ -32,7 +33,7 @@ class PageCacheTest {
     void staysWithinItsLimitAndHasRoomAgainWhenPagesAreNoLongerUsed() {
         for (int i = 0; i < TOO_MANY; i++) {
             used.add(name(i));
-            cache.put(name(i), FULL_PAGE);
+            cache.put(name(i), new Page(FULL_PAGE));
         }
         assertThat(keptBytes()).isLessThanOrEqualTo(PageCache.MAX_BYTES);
         assertThat(cache.isFull()).isTrue();

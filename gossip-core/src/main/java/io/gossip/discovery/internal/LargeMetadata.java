@@ -5,7 +5,7 @@ import io.gossip.runtime.ConfigurationException;
 import io.gossip.runtime.Printable;
 import io.gossip.serf.internal.Attached;
 import io.gossip.serf.internal.Attachment;
-import io.gossip.wire.Bytes;
+import io.gossip.serf.internal.Page;
 import io.gossip.wire.MsgpackReader;
 import io.gossip.wire.MsgpackWriter;
 import io.gossip.wire.WireException;
@@ -18,8 +18,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The tags of services whose metadata has no room in them.
@@ -31,8 +29,6 @@ public record LargeMetadata(Map<String, String> tags, Attachment attachment) {
 
     /** The most bytes of the attachment. */
     public static final int MAX_BYTES = Pages.MAX_BYTES;
-
-    private static final Logger log = LoggerFactory.getLogger(LargeMetadata.class);
 
     private static final String SERVICE_WITH_SUFFIX = "service.";
 
@@ -52,7 +48,7 @@ public record LargeMetadata(Map<String, String> tags, Attachment attachment) {
             "gossip-failing",
             "gossip-warmth");
 
-    private static final Function<Bytes, Map<String, String>> DECODER = LargeMetadata::decode;
+    private static final Function<Page, Map<String, String>> DECODER = LargeMetadata::decode;
 
     /**
      * Moves all metadata that routing does not need into an attachment.
@@ -114,11 +110,11 @@ public record LargeMetadata(Map<String, String> tags, Attachment attachment) {
         return attached.pages().isEmpty() ? Map.of() : attached.pages().get(0).decode(DECODER);
     }
 
-    private static Map<String, String> decode(Bytes page) {
+    private static Map<String, String> decode(Page page) {
         try {
-            return Map.copyOf(Texts.readMap(new MsgpackReader(page.asBuffer())));
+            return Map.copyOf(Texts.readMap(new MsgpackReader(page.bytes().asBuffer())));
         } catch (WireException e) {
-            log.debug("A member announces malformed metadata: {}", e.getMessage());
+            page.reportMalformed("malformed metadata: " + e.getMessage());
             return Map.of();
         }
     }

@@ -8,6 +8,7 @@ import io.gossip.serf.Serf;
 import io.gossip.serf.internal.Attached;
 import io.gossip.serf.internal.Attachment;
 import io.gossip.serf.internal.Attachments;
+import io.gossip.serf.internal.Page;
 import io.gossip.wire.Bytes;
 import io.gossip.wire.MsgpackReader;
 import io.gossip.wire.WireException;
@@ -25,8 +26,6 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** The instances that members offer for other processes (serf protocol reference, section 3.13). Thread-safe. */
 public final class ProxiedInstances {
@@ -46,12 +45,10 @@ public final class ProxiedInstances {
     /** Any two pages that end because they are full exceed the size of one; this many further ones always have room in the index. */
     private static final int MOST_EARLY_ENDS = Attachment.MAX_PAGES - 2 * (MAX_BYTES / Pages.MAX_BYTES) - 1;
 
-    private static final Logger log = LoggerFactory.getLogger(ProxiedInstances.class);
-
     private static final Comparator<ProxiedInstance> ORDER =
             Comparator.comparing(ProxiedInstance::service).thenComparing(ProxiedInstance::id);
 
-    private static final Function<Bytes, List<ProxiedInstance>> DECODER = ProxiedInstances::decode;
+    private static final Function<Page, List<ProxiedInstance>> DECODER = ProxiedInstances::decode;
 
     private final Attachments<Member> attachments;
 
@@ -188,14 +185,14 @@ public final class ProxiedInstances {
     }
 
     /** The instances up to the first that is malformed. */
-    private static List<ProxiedInstance> decode(Bytes page) {
+    private static List<ProxiedInstance> decode(Page page) {
         List<ProxiedInstance> instances = new ArrayList<>();
         try {
-            for (MsgpackReader in = new MsgpackReader(page.asBuffer()); in.remaining() > 0; ) {
+            for (MsgpackReader in = new MsgpackReader(page.bytes().asBuffer()); in.remaining() > 0; ) {
                 instances.add(ProxiedInstance.read(in));
             }
         } catch (WireException | IllegalArgumentException e) {
-            log.debug("A member offers a malformed instance: {}", e.getMessage());
+            page.reportMalformed("a malformed instance: " + e.getMessage());
         }
         return List.copyOf(instances);
     }

@@ -2,6 +2,7 @@ package io.gossip.memberlist.internal;
 
 import io.gossip.internal.ChainedProofs;
 import io.gossip.wire.Bytes;
+import io.gossip.wire.WireException;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.security.MessageDigest;
@@ -60,6 +61,14 @@ public interface Pages {
      * @param wants the pages; one that is being searched for is not requested again
      */
     void fetch(List<Want> wants);
+
+    /**
+     * Counts a malformed page as dropped input, and logs it at a limited rate.
+     *
+     * @param owner the member that refers to it
+     * @param why the problem
+     */
+    void rejected(InetSocketAddress owner, WireException why);
 
     /**
      * The name of some content.

@@ -1,6 +1,9 @@
 package io.gossip.serf.internal;
 
 import io.gossip.wire.Bytes;
+import io.gossip.wire.WireException;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -10,15 +13,28 @@ public final class Page {
     private record Decoded(Object decoder, Object content) {}
 
     private final Bytes bytes;
+    private final Consumer<WireException> onMalformed;
+    private final AtomicBoolean reported = new AtomicBoolean();
     private volatile @Nullable Decoded decoded;
 
     /**
-     * Creates a page.
+     * Creates a page that this node has written.
      *
      * @param bytes its content
      */
     public Page(Bytes bytes) {
+        this(bytes, why -> {});
+    }
+
+    /**
+     * Creates a page that was fetched.
+     *
+     * @param bytes its content
+     * @param onMalformed called at most once, on the thread that decodes the page
+     */
+    public Page(Bytes bytes, Consumer<WireException> onMalformed) {
         this.bytes = bytes;
+        this.onMalformed = onMalformed;
     }
 
     /**
@@ -38,12 +54,23 @@ public final class Page {
      * @return that result
      */
     @SuppressWarnings("unchecked") // the content was made by this decoder
-    public <T> T decode(Function<Bytes, T> decoder) {
+    public <T> T decode(Function<Page, T> decoder) {
         Decoded known = decoded;
         if (known == null || known.decoder != decoder) {
-            known = new Decoded(decoder, decoder.apply(bytes));
+            known = new Decoded(decoder, decoder.apply(this));
             decoded = known;
         }
         return (T) known.content;
+    }
+
+    /**
+     * Reports that a decoder has dropped the content, or a part of it.
+     *
+     * @param why the problem, for the log
+     */
+    public void reportMalformed(String why) {
+        if (reported.compareAndSet(false, true)) {
+            onMalformed.accept(new WireException(WireException.Reason.MALFORMED, why));
+        }
     }
 }
