@@ -5,6 +5,7 @@ import io.gossip.wire.Bytes;
 import io.gossip.wire.Message.PushPull;
 import io.gossip.wire.NodeState;
 import java.net.InetSocketAddress;
+import java.time.Duration;
 import java.util.HashSet;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
@@ -26,7 +27,11 @@ final class Chains implements Downloads.User {
     /** How many chains are kept beyond one for each known node. */
     static final int MAX_SPARE = 1_024;
 
+    /** How long a chain takes to reach all members, even if a deployment delays gossip. */
+    static final Duration SPREADING = Duration.ofSeconds(30);
+
     private final MemberlistConfig config;
+    private final EventLoop loop;
     private final MemberTable table;
     private final Downloads downloads;
 
@@ -36,6 +41,8 @@ final class Chains implements Downloads.User {
     /** By fingerprint, the oldest first. */
     private final Map<Bytes, Bytes> kept = new LinkedHashMap<>();
 
+    private long ownNewAt;
+
     Chains(
             MemberlistConfig config,
             EventLoop loop,
@@ -43,7 +50,9 @@ final class Chains implements Downloads.User {
             Supplier<StreamClient> streams,
             BadInput badInput) {
         this.config = config;
+        this.loop = loop;
         this.table = table;
+        this.ownNewAt = loop.nanoTime();
         this.downloads = new Downloads(config, loop, streams, this);
         this.pages = new PageExchange(config, loop, table, streams, badInput);
     }
@@ -58,6 +67,16 @@ final class Chains implements Downloads.User {
         if (kept.putIfAbsent(fingerprint, chain) == null && kept.size() > table.size() + MAX_SPARE) {
             forgetUnused();
         }
+    }
+
+    /** Notes that members may lack the chain of this node. */
+    void ownIsNew() {
+        ownNewAt = loop.nanoTime();
+    }
+
+    /** Whether the chain of this node has had the time to reach all members. */
+    boolean hasOwnSpread() {
+        return loop.nanoTime() - ownNewAt >= SPREADING.toNanos();
     }
 
     /** Makes room for many at once, because it reads the whole table. */

@@ -387,8 +387,8 @@ public final class MemberlistNode {
     }
 
     /**
-     * Sends a member what this node gossips about itself: its announcement, or that it has left. A node with a
-     * certificate sends no announcement, because all receivers would ask it for chains and keys at once.
+     * Sends a member what this node gossips about itself: its announcement, or that it has left. Sends no
+     * announcement if members may lack its key or its chain, because all of them would ask this node at once.
      * <b>Internal:</b> this method may change or disappear in any release.
      *
      * @param member its name; ignored if it is unknown
@@ -400,8 +400,8 @@ public final class MemberlistNode {
         }
         if (parts.membership.hasLeft()) {
             sendAlone(member, List.of(new Message.Dead(self.incarnation, self.name, self.name)));
-        } else if (!environment.transport().hasCertificate()) {
-            sendAlone(member, List.of(parts.membership.proofs().forGossip(self.announcement())));
+        } else if (parts.packetKeys == null || !parts.packetKeys.areSpreading()) {
+            parts.proofs.forAllAtOnce(self.announcement()).ifPresent(alive -> sendAlone(member, List.of(alive)));
         }
     }
 

@@ -100,6 +100,7 @@ final class PacketKeys {
     private boolean mixed;
     private boolean news;
     private long spreadAt;
+    private long learnedAt;
     private Timer next = () -> {};
     private Timer spreading = () -> {};
 
@@ -116,6 +117,7 @@ final class PacketKeys {
         this.cluster = cluster;
         this.createdAt = loop.nanoTime();
         this.spreadAt = createdAt - SECOND;
+        this.learnedAt = createdAt - TAKEOVER_NANOS;
         if (keyring.keys().isEmpty()) {
             make();
             arrange();
@@ -174,11 +176,19 @@ final class PacketKeys {
                 learned |= entry.state() == State.GOOD;
             }
         }
+        if (learned && encrypting != null) {
+            learnedAt = loop.nanoTime();
+        }
         arrange();
         if (learned && accepted().anyMatch(key -> key.exposed)) {
             spreadSoon();
         }
         news |= learned && !theirs.detailed(); // members will answer with the details
+    }
+
+    /** Whether this node has just learned a key beside its own, as when two clusters merge. Many members may lack either. */
+    boolean areSpreading() {
+        return loop.nanoTime() - learnedAt < TAKEOVER_NANOS;
     }
 
     /**

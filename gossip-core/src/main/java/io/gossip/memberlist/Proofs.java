@@ -15,6 +15,7 @@ import io.gossip.wire.WireOutput;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -145,6 +146,9 @@ final class Proofs {
     void store(MemberEntry entry, Bytes accepted) {
         Proof proof = read(accepted);
         Bytes chain = proof == null ? Bytes.EMPTY : chainOf(proof);
+        if (entry.name.equals(config.name()) && differInChain(entry.proof, accepted)) {
+            chains.ownIsNew();
+        }
         entry.proof = accepted;
         if (proof != null && !chain.isEmpty()) {
             entry.proof = proof.shortForm();
@@ -194,6 +198,22 @@ final class Proofs {
         }
         Alive sent = message.with(inForm(message.proof(), mixed));
         return !mixed || fitsPacket(sent) ? sent : message.with(inForm(message.proof(), false));
+    }
+
+    /**
+     * This node's announcement in a form for which members need not fetch its chain, because each fetch would cost this
+     * node a TLS handshake. Empty if the chain is new to them, and has intermediate certificates or no room in the packet.
+     */
+    Optional<Alive> forAllAtOnce(Alive own) {
+        if (read(own.proof()) == null || chains.hasOwnSpread()) {
+            return Optional.of(forGossip(own));
+        }
+        return Optional.of(own.with(inForm(own.proof(), true))).filter(sent -> carriesChain(sent) && fitsPacket(sent));
+    }
+
+    private boolean carriesChain(Alive message) {
+        Proof proof = read(message.proof());
+        return proof != null && !proof.chain().isEmpty();
     }
 
     private boolean fitsPacket(Alive message) {
@@ -262,6 +282,9 @@ final class Proofs {
         }
         mixed = theirs.nodes().stream().anyMatch(node -> needsLongForm(node.state(), node.versions()))
                 || table.entries().stream().anyMatch(entry -> needsLongForm(entry.state(), entry.versions));
+        if (theirs.nodes().size() > 1 && theirs.nodes().stream().noneMatch(this::isSelfWithCurrentChain)) {
+            chains.ownIsNew(); // to the members of that node, which gets it with this exchange
+        }
         List<Bytes> own = chains.received(theirs.chains(), 1);
         InetSocketAddress first = own.isEmpty() ? null : source == null ? userOf(own.get(0), theirs) : source;
         for (PushPullNode node : theirs.nodes()) {
@@ -270,6 +293,11 @@ final class Proofs {
             }
         }
         chains.fetch();
+    }
+
+    private boolean isSelfWithCurrentChain(PushPullNode node) {
+        MemberEntry self = node.name().equals(config.name()) ? table.get(config.name()) : null;
+        return self != null && !differInChain(self.proof, node.proof());
     }
 
     private static boolean needsLongForm(NodeState state, Versions versions) {
