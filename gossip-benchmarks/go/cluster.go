@@ -44,6 +44,27 @@ func startCluster(size int) *cluster {
 	return c
 }
 
+// startInTurn starts the nodes one after another. One that gossip has missed joins again, instead of waiting for its push/pull.
+func startInTurn(size int) *cluster {
+	c, start := startCluster(1), time.Now()
+	for len(c.nodes) < size {
+		c.nodes = append(c.nodes, startJoined(freePort(), c.seed()))
+	}
+	for !await(2*time.Second, func() bool { return c.complete(size) }) {
+		if time.Since(start) > joinLimit {
+			c.joinSeconds = never
+			return c
+		}
+		for _, n := range c.nodes[1:] {
+			if n.view().size() < size {
+				_ = n.join(c.seed()) // or in the next round
+			}
+		}
+	}
+	c.joinSeconds = time.Since(start).Seconds()
+	return c
+}
+
 // await polls; the times reported are those at which the nodes were told, not those of the polls.
 func await(limit time.Duration, done func() bool) bool {
 	for end := time.Now().Add(limit); time.Now().Before(end); time.Sleep(5 * time.Millisecond) {
@@ -92,11 +113,7 @@ func (c *cluster) wrongfulFailures(dead int) int {
 
 func (c *cluster) seconds(start time.Time, what func(*view) time.Time) (seconds []float64) {
 	for _, n := range c.nodes {
-		v := n.view()
-		v.mu.Lock()
-		at := what(v)
-		v.mu.Unlock()
-		if at.After(start) {
+		if at := n.view().when(what); at.After(start) {
 			seconds = append(seconds, at.Sub(start).Seconds())
 		}
 	}

@@ -43,9 +43,7 @@ func lose(name string, c *cluster, attempt int) {
 		before[i] = len(n.view().failed())
 	}
 	cpu, packets, start := cpuSeconds(), loopbackPackets(), time.Now()
-	if !hasOnlyLoopback() {
-		must(fmt.Errorf("this network is not ours alone: run it by in-netns"))
-	}
+	requireOwnNetwork()
 	if lost[name] != "" {
 		nft(lossTable + " { chain in { type filter hook input priority 0; " + lost[name] +
 			" numgen random mod 100 < 20 drop; }; }")
@@ -75,6 +73,19 @@ func lose(name string, c *cluster, attempt int) {
 		whole = time.Since(end).Seconds()
 	}
 	record(name, nodes, attempt, "recover_s", whole)
+}
+
+// silence loses all packets from and to these ports, for as long as the namespace exists.
+func silence(ports []int) {
+	requireOwnNetwork()
+	set := strings.NewReplacer("[", "{ ", " ", ", ", "]", " }").Replace(fmt.Sprint(ports))
+	nft(lossTable + " { chain in { type filter hook input priority 0; th dport " + set + " drop; th sport " + set + " drop; }; }")
+}
+
+func requireOwnNetwork() {
+	if !hasOnlyLoopback() {
+		must(fmt.Errorf("this network is not ours alone: run it by in-netns"))
+	}
 }
 
 // hasOnlyLoopback says whether no packets of others pass the network that this process is in.

@@ -14,6 +14,8 @@
 //	peers-go PEER kill N TRIES        SIGKILL to one of N
 //	peers-go PEER hang N TRIES        SIGSTOP to one of N
 //	peers-go PEER leave N TRIES       one more joins and leaves
+//	peers-go PEER deploy N TRIES      a fifth of N is replaced within a second
+//	peers-go PEER zone N TRIES        a third of N falls silent
 //	peers-go PEER node PORT SEED      the victim of kill and hang
 //
 // PEER is serf or memberlist.
@@ -72,6 +74,10 @@ func main() {
 		crash("hang", first, second, syscall.SIGSTOP)
 	case "leave":
 		leave(first, second)
+	case "deploy":
+		deploy(first, second)
+	case "zone":
+		zone(first, second)
 	case "node":
 		startJoined(first, second)
 		time.Sleep(10 * time.Minute) // bounded, in case the parent dies

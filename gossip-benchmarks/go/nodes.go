@@ -109,12 +109,23 @@ func report(change serf.MemberEvent, v *view) {
 		switch change.Type {
 		case serf.EventMemberJoin:
 			v.up(portOf(m.Name))
+			if value, ok := m.Tags["v"]; ok {
+				v.saw(value)
+			}
 		case serf.EventMemberFailed:
 			v.down(portOf(m.Name), true)
 		case serf.EventMemberLeave, serf.EventMemberReap:
 			v.down(portOf(m.Name), false)
 		case serf.EventMemberUpdate:
 			v.saw(m.Tags["v"])
+		}
+	}
+}
+
+func (n *serfNode) reportLeaving() {
+	for _, m := range n.s.Members() {
+		if m.Status == serf.StatusLeaving {
+			n.v.leaving(portOf(m.Name))
 		}
 	}
 }

@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 	"sync"
@@ -14,6 +15,7 @@ type view struct {
 	alive    map[int]bool
 	upAt     map[int]time.Time
 	goneAt   map[int]time.Time
+	leavesAt map[int]time.Time
 	failures []int // who was declared dead, once for each time
 	expected string
 	seenAt   map[string]time.Time
@@ -22,7 +24,7 @@ type view struct {
 
 func newView(port int) *view {
 	return &view{port: port, alive: map[int]bool{port: true}, upAt: map[int]time.Time{},
-		goneAt: map[int]time.Time{}, seenAt: map[string]time.Time{}}
+		goneAt: map[int]time.Time{}, leavesAt: map[int]time.Time{}, seenAt: map[string]time.Time{}}
 }
 
 func (v *view) up(port int) {
@@ -43,6 +45,15 @@ func (v *view) down(port int, failed bool) {
 		if failed {
 			v.failures = append(v.failures, port)
 		}
+	}
+}
+
+// leaving says that a member has announced its leave.
+func (v *view) leaving(port int) {
+	v.mu.Lock()
+	defer v.mu.Unlock()
+	if v.alive[port] && v.leavesAt[port].IsZero() {
+		v.leavesAt[port] = time.Now()
 	}
 }
 
@@ -86,6 +97,12 @@ func (v *view) failed() []int {
 	return slices.Clone(v.failures)
 }
 
+func (v *view) when(what func(*view) time.Time) time.Time {
+	v.mu.Lock()
+	defer v.mu.Unlock()
+	return what(v)
+}
+
 // Each of these picks a moment out of a view; the zero time stands for "not yet".
 
 func up(port int) func(*view) time.Time {
@@ -94,6 +111,10 @@ func up(port int) func(*view) time.Time {
 
 func gone(port int) func(*view) time.Time {
 	return func(v *view) time.Time { return v.goneAt[port] }
+}
+
+func avoided(port int) func(*view) time.Time {
+	return func(v *view) time.Time { return cmp.Or(v.leavesAt[port], v.goneAt[port]) }
 }
 
 func seen(value string) func(*view) time.Time {

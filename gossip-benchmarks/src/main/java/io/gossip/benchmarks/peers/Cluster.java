@@ -48,11 +48,17 @@ final class Cluster {
         return cluster;
     }
 
-    /**
-     * Starts the nodes one after another, and waits until the traffic of their joins has ended. Some libraries form several groups if all
-     * nodes start at once.
-     */
+    /** Starts the nodes one after another, and waits until the traffic of their joins has ended. */
     static Cluster startSettled(Peer peer, int size) throws Exception {
+        Cluster cluster = startInTurn(peer, size);
+        if (cluster.joined()) {
+            cluster.settle();
+        }
+        return cluster;
+    }
+
+    /** Starts the nodes one after another, and waits until each knows all. Some libraries form several groups if all start at once. */
+    static Cluster startInTurn(Peer peer, int size) throws Exception {
         Cluster cluster = new Cluster(peer);
         cluster.members.add(cluster.start(freePort(), 0));
         long start = System.nanoTime();
@@ -61,9 +67,13 @@ final class Cluster {
         }
         if (await(GROWTH_LIMIT_SECONDS - (int) secondsSince(start), () -> cluster.isComplete(size))) {
             cluster.joinSeconds = secondsSince(start);
-            Thread.sleep(2_000 + 100L * size);
         }
         return cluster;
+    }
+
+    /** Waits until the traffic of the joins has ended. */
+    void settle() throws InterruptedException {
+        Thread.sleep(2_000 + 100L * members.size());
     }
 
     /** A port that no other caller in this process gets. */
@@ -209,6 +219,11 @@ final class Cluster {
     }
 
     void stop() throws Exception {
+        stop(members);
+        members.clear();
+    }
+
+    static void stop(List<Member> members) throws Exception {
         ExecutorService pool = Executors.newCachedThreadPool();
         List<Callable<Void>> stops = new ArrayList<>();
         for (Member member : members) {
@@ -221,6 +236,5 @@ final class Cluster {
             stopped.get();
         }
         pool.shutdown();
-        members.clear();
     }
 }

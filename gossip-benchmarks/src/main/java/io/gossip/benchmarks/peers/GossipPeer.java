@@ -1,11 +1,16 @@
 package io.gossip.benchmarks.peers;
 
 import io.gossip.GossipNode;
+import io.gossip.serf.Member;
 import io.gossip.serf.MemberEvent;
+import io.gossip.serf.MemberStatus;
 import io.gossip.serf.SerfEvent;
+import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
+import java.util.stream.Collectors;
 
 /** This engine with serf, and with the settings it comes with. */
 public final class GossipPeer implements Peer {
@@ -59,6 +64,12 @@ public final class GossipPeer implements Peer {
             }
 
             @Override
+            public void reportAvoided() {
+                node.serf()
+                        .onMembersChanged(() -> view.avoids(avoided(node.serf().members())));
+            }
+
+            @Override
             public void leave() {
                 node.close();
             }
@@ -70,14 +81,31 @@ public final class GossipPeer implements Peer {
         };
     }
 
+    private static Set<Integer> avoided(List<Member> members) {
+        return members.stream()
+                .filter(member -> member.status() != MemberStatus.ALIVE || member.suspected())
+                .map(member -> member.address().port())
+                .collect(Collectors.toSet());
+    }
+
+    private static void sawTags(Member member, View view) {
+        String value = member.tags().get("v");
+        if (value != null) {
+            view.saw(value);
+        }
+    }
+
     private static void report(SerfEvent event, View view) {
         if (event instanceof MemberEvent change) {
             int port = change.member().address().port();
             switch (change.type()) {
-                case JOIN -> view.up(port);
+                case JOIN -> {
+                    view.up(port);
+                    sawTags(change.member(), view);
+                }
+                case UPDATE -> sawTags(change.member(), view);
                 case FAILED -> view.down(port, true);
                 case LEAVE, REAP -> view.down(port, false);
-                case UPDATE -> view.saw(change.member().tags().getOrDefault("v", ""));
             }
         }
     }

@@ -20,6 +20,8 @@ import java.io.PrintStream;
  * busy N TRIES        the same, while another one sends a thousand messages a second to all
  * hang N TRIES        SIGSTOP to one of N
  * leave N TRIES       one more joins and leaves
+ * deploy N TRIES      a fifth of N is replaced within a second
+ * zone N TRIES        a third of N falls silent
  * node PORT SEED      the victim of kill and hang
  * </pre>
  */
@@ -81,6 +83,8 @@ public final class Harness {
             case "busy" -> new CrashScenario(peer, records, "busy", "-KILL", 1_000);
             case "hang" -> new CrashScenario(peer, records, "hang", "-STOP", 0);
             case "leave" -> new LeaveScenario(peer, records);
+            case "deploy" -> new DeployScenario(peer, records);
+            case "zone" -> new ZoneScenario(peer, records);
             default -> throw new IllegalArgumentException("no such scenario: " + name);
         };
     }

@@ -2,8 +2,10 @@ package io.gossip.benchmarks.peers;
 
 import java.io.BufferedWriter;
 import java.io.IOException;
+import java.util.List;
+import java.util.stream.Collectors;
 
-/** Loses a fifth of the packets of this process's network namespace, by nftables; needs root. */
+/** Loses packets of this process's network namespace, by nftables; needs root. */
 enum PacketLoss {
     /** The control. */
     NONE(""),
@@ -20,9 +22,7 @@ enum PacketLoss {
     }
 
     void begin() throws IOException, InterruptedException {
-        if (!Meter.hasOnlyLoopback()) {
-            throw new IllegalStateException("this network is not ours alone: run it by in-netns");
-        }
+        requireOwnNetwork();
         if (this != NONE) {
             nft(TABLE + " { chain in { type filter hook input priority 0; " + packets + " numgen random mod 100 < "
                     + PERCENT + " drop; }; }");
@@ -32,6 +32,20 @@ enum PacketLoss {
     void end() throws IOException, InterruptedException {
         if (this != NONE) {
             nft("delete " + TABLE);
+        }
+    }
+
+    /** Loses all packets from and to these ports, for as long as the namespace exists. */
+    static void silence(List<Integer> ports) throws IOException, InterruptedException {
+        requireOwnNetwork();
+        String set = ports.stream().map(String::valueOf).collect(Collectors.joining(", ", "{ ", " }"));
+        nft(TABLE + " { chain in { type filter hook input priority 0; th dport " + set + " drop; th sport " + set
+                + " drop; }; }");
+    }
+
+    private static void requireOwnNetwork() throws IOException {
+        if (!Meter.hasOnlyLoopback()) {
+            throw new IllegalStateException("this network is not ours alone: run it by in-netns");
         }
     }
 

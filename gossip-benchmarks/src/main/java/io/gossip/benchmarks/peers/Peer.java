@@ -69,6 +69,9 @@ public interface Peer {
             throw new UnsupportedOperationException("no messages to all");
         }
 
+        /** Tells {@link View#avoids} of every change from now on, if the library shows applications who is suspected or leaving. */
+        default void reportAvoided() {}
+
         /**
          * Leaves gracefully and stops.
          *

@@ -15,6 +15,7 @@ public final class View {
     private final Set<Integer> alive = new HashSet<>();
     private final Map<Integer, Long> upAt = new HashMap<>();
     private final Map<Integer, Long> goneAt = new HashMap<>();
+    private final Map<Integer, Long> avoidedAt = new HashMap<>();
     private final Map<Integer, Long> removedAt = new HashMap<>();
     private final List<Integer> failures = new ArrayList<>();
     private final Map<String, Long> seenAt = new HashMap<>();
@@ -50,6 +51,17 @@ public final class View {
                 failures.add(member);
             }
         }
+    }
+
+    /**
+     * Callers avoid these members now, and no others.
+     *
+     * @param members their ports
+     */
+    public synchronized void avoids(Set<Integer> members) {
+        long now = System.nanoTime();
+        avoidedAt.keySet().retainAll(members);
+        members.forEach(member -> avoidedAt.putIfAbsent(member, now));
     }
 
     /**
@@ -103,6 +115,12 @@ public final class View {
 
     synchronized @Nullable Long goneAt(int member) {
         return goneAt.get(member);
+    }
+
+    /** Since when callers avoid a member, at the latest since it is gone. */
+    synchronized @Nullable Long avoidedAt(int member) {
+        Long at = avoidedAt.get(member);
+        return at == null ? goneAt.get(member) : at;
     }
 
     synchronized @Nullable Long removedAt(int member) {
