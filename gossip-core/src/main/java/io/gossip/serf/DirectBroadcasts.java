@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class DirectBroadcasts {
 
-    /** In larger clusters, gossip shares the work among the nodes. */
+    /** In larger clusters, gossip shares the work for events among the nodes. */
     private static final int MOST_MEMBERS = 2_048;
 
     /** How long messages are kept for members that have just joined, and that this node had not heard of. */
@@ -108,14 +108,24 @@ final class DirectBroadcasts {
 
     /** Whether some members confirm nothing, so that events need gossip. */
     boolean needsGossip() {
-        return !isDirect() || !agents.isEmpty();
+        return !isDirect() || hasAgents();
     }
 
-    /** Whether the members are few enough, and can send confirmations to this node. */
+    /** Whether some members read no batches. */
+    boolean hasAgents() {
+        return !agents.isEmpty();
+    }
+
+    /** Whether events go straight to the members. */
     boolean isDirect() {
+        return getsConfirmations() && members.presentOthers() <= MOST_MEMBERS;
+    }
+
+    /** Whether members can send confirmations to this node. */
+    boolean getsConfirmations() {
         MemberRow self = members.get(selfName);
         boolean secret = self != null && self.secret; // confirmations would go to the node that has the name
-        return intervalNanos > 0 && !secret && members.presentOthers() <= MOST_MEMBERS;
+        return intervalNanos > 0 && !secret;
     }
 
     /** Whether an event with this Lamport time can be sent now. */
@@ -260,9 +270,9 @@ final class DirectBroadcasts {
         slices.send(receivers, receiver -> node().sendTogether(receiver.name, messages));
     }
 
-    /** Sends members what this node gossips about itself, if they are few enough. */
+    /** Sends members what this node gossips about itself. */
     void sendOwnState(List<MemberRow> receivers) {
-        if (isDirect()) {
+        if (getsConfirmations()) {
             slices.send(receivers, receiver -> node().sendOwnState(receiver.name));
         }
     }

@@ -79,7 +79,7 @@ final class OwnNews {
      *     gossip is no longer needed
      */
     void leave(Bytes intent, Consumer<Boolean> done) {
-        if (!direct.isDirect()) {
+        if (!direct.getsConfirmations()) {
             done.accept(false);
             return;
         }
@@ -166,7 +166,7 @@ final class OwnNews {
         Consumer<Boolean> done = onKnown;
         stopWaiting();
         if (done != null) {
-            done.accept(isKnown() && !direct.needsGossip());
+            done.accept(isKnown() && direct.getsConfirmations() && !direct.hasAgents());
         }
     }
 }

@@ -11,8 +11,10 @@ import io.gossip.wire.Bytes;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -120,6 +122,30 @@ class OwnNewsTest {
         assertThat(received)
                 .anyMatch(message -> message.at(0) == LeaveIntent.TYPE)
                 .noneMatch(message -> message.at(0) == Batch.TYPE);
+    }
+
+    @Test
+    void tagsAndALeaveGoStraightToMoreMembersThanEventsDo() {
+        int size = 2_100;
+        cluster.startSeedOfCrowd(98, size, author.self());
+        Serf newcomer = cluster.startWithSeed("newcomer", 99, 98);
+        cluster.await(Duration.ofSeconds(1), () -> newcomer.members().size() > size);
+        cluster.time.advance(Duration.ofMillis(100));
+        Set<InetSocketAddress> receivers = new HashSet<>();
+        cluster.net.onPacket(packet -> {
+            if (packet.from().equals(address("newcomer"))) {
+                receivers.add(packet.to());
+            }
+        });
+
+        assertThat(newcomer.setTags(Map.of("service", "billing"))).isNotCompletedExceptionally();
+        cluster.time.advance(Duration.ofMillis(100));
+        assertThat(receivers.size()).isGreaterThanOrEqualTo(size);
+
+        receivers.clear();
+        assertThat(newcomer.leave()).isNotDone();
+        cluster.time.advance(Duration.ofMillis(100));
+        assertThat(receivers.size()).isGreaterThanOrEqualTo(size);
     }
 
     private static Map<String, String> tags(Serf node) {

@@ -13,7 +13,9 @@ import io.gossip.virtual.VirtualDispatcher;
 import io.gossip.virtual.VirtualNetwork;
 import io.gossip.virtual.VirtualTime;
 import io.gossip.virtual.VirtualTransport;
+import io.gossip.wire.Address;
 import io.gossip.wire.Bytes;
+import io.gossip.wire.Message.Alive;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -23,6 +25,7 @@ import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
 
 /** Serf nodes in virtual time: node {@code n} has the address {@code 10.0.0.n:7946}. */
 final class VirtualCluster {
@@ -94,6 +97,28 @@ final class VirtualCluster {
                                 MemberlistMetrics.NONE)::start);
         time.runUntilIdle();
         return received;
+    }
+
+    /** A seed that lists many members like the given one. They do not exist. */
+    void startSeedOfCrowd(int number, int size, Member like) {
+        List<Alive> crowd = IntStream.range(0, size)
+                .mapToObj(i -> new Alive(
+                        1,
+                        "crowd-" + i,
+                        Address.of(VirtualNetwork.address("10.1." + i / 250 + "." + (1 + i % 250), 7946)),
+                        Bytes.EMPTY,
+                        like.versions()))
+                .toList();
+        Environment environment = environment("seed", "10.0.0." + number);
+        MemberlistConfig config = MemberlistConfig.lan("seed")
+                .delegateVersions(new DelegateVersions(2, 5, 5))
+                .build();
+        MemberlistNode seed = new MemberlistNode(config, environment, CompositeDelegate.none(), MemberlistMetrics.NONE);
+        environment.loop().execute(() -> {
+            seed.start();
+            seed.introduce(crowd);
+        });
+        time.runUntilIdle();
     }
 
     Serf start(String name, int number) {
