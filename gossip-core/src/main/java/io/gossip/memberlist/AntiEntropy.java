@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -32,6 +33,11 @@ import org.slf4j.LoggerFactory;
  *
  * <p>Without that rule, 50 nodes that join at once need 35 to 60 s in one try of eight. If every member started an
  * exchange after every join, each newcomer would cost as many push/pulls as there are members.
+ *
+ * <p>memberlist gossips every member that a new node finds in its first state: megabytes in a large cluster, about
+ * members that the others know already. Here a new node skips that if all of them get news directly and make early
+ * exchanges. A second seed may belong to another cluster, which would then not hear of them, so it gets them in another
+ * exchange.
  */
 final class AntiEntropy implements MemberTable.Listener {
 
@@ -39,6 +45,9 @@ final class AntiEntropy implements MemberTable.Listener {
 
     /** Above this number of nodes the interval grows, which keeps the load per node roughly constant. */
     private static final int SCALE_FROM = 32;
+
+    /** A first state of up to this many nodes is gossiped in any case, because that costs little. */
+    private static final int FEW_NODES = 32;
 
     /** An early exchange starts when more than one in this many members is new. */
     private static final int SHARE = 10;
@@ -56,6 +65,7 @@ final class AntiEntropy implements MemberTable.Listener {
     private final MemberlistMetrics metrics;
     private final RandomGenerator random;
     private final Warnings warnings;
+    private Predicate<Versions> getsDirectNews = versions -> false;
     private @Nullable Timer next;
     private @Nullable Timer early;
     private long earlyNanos;
@@ -84,6 +94,11 @@ final class AntiEntropy implements MemberTable.Listener {
         this.random = random;
         this.earlyNanos = shortestNanos();
         table.listen(this);
+    }
+
+    /** See {@link MemberlistNode#directNewsReach}. */
+    void directNewsReach(Predicate<Versions> members) {
+        getsDirectNews = members;
     }
 
     /**
@@ -202,6 +217,9 @@ final class AntiEntropy implements MemberTable.Listener {
         } else {
             metrics.statesCompared(disputed(theirs.nodes()));
         }
+        if (join && knowsNoOther() && isCommonKnowledge(theirs.nodes())) {
+            membership.learnQuietly(theirs.nodes());
+        }
         membership.merge(theirs.nodes(), () -> {
             if (!theirs.userState().isEmpty()) {
                 application.mergeRemoteState(from, theirs.userState(), join);
@@ -210,21 +228,37 @@ final class AntiEntropy implements MemberTable.Listener {
         });
     }
 
+    private boolean knowsNoOther() {
+        return table.size() == 1;
+    }
+
+    /** Whether the nodes of a first state learn of each other without this node's gossip. */
+    private boolean isCommonKnowledge(List<PushPullNode> theirs) {
+        return exchangesEarly()
+                && theirs.stream()
+                                .filter(node -> node.state() == NodeState.ALIVE)
+                                .count()
+                        > FEW_NODES
+                && theirs.stream().allMatch(node -> getsDirectNews.test(node.versions()));
+    }
+
     /** The number of members that only one of the two nodes knows. */
     private int disputed(List<PushPullNode> theirs) {
-        int disputed = 0;
+        int members =
+                (int) theirs.stream().filter(node -> node.state().isMember()).count();
+        return members + table.memberCount() - 2 * common(theirs);
+    }
+
+    /** The number of members that both nodes know. */
+    private int common(List<PushPullNode> theirs) {
         int common = 0;
         for (PushPullNode node : theirs) {
-            if (node.state().isMember()) {
-                MemberEntry ours = table.get(node.name());
-                if (ours != null && ours.state().isMember()) {
-                    common++;
-                } else {
-                    disputed++;
-                }
+            MemberEntry ours = table.get(node.name());
+            if (node.state().isMember() && ours != null && ours.state().isMember()) {
+                common++;
             }
         }
-        return disputed + table.memberCount() - common;
+        return common;
     }
 
     /**
@@ -269,12 +303,18 @@ final class AntiEntropy implements MemberTable.Listener {
         metrics.streamConnected();
         long startedAt = loop.nanoTime();
         long timeout = config.streams().timeout().toNanos();
+        boolean toldOfNoOther = knowsNoOther();
         streams.exchange(with, answer -> localState(with, join, answer::accept), timeout, new StreamClient.Listener() {
             @Override
             public void responded(Message response) {
                 if (response instanceof PushPull theirs) {
                     proofs.heard(theirs, with);
-                    merge(with, theirs, join, this::ended);
+                    merge(with, theirs, join, failure -> {
+                        if (failure == null && toldOfNoOther && lacksMany(theirs)) {
+                            exchange(with, join, ignored -> {});
+                        }
+                        ended(failure);
+                    });
                 } else {
                     ended("the answer is not a push/pull");
                 }
@@ -295,6 +335,11 @@ final class AntiEntropy implements MemberTable.Listener {
                 done.accept(failure);
             }
         });
+    }
+
+    /** Whether a state that has been merged may lack a whole first state, which this node has not gossiped. */
+    private boolean lacksMany(PushPull theirs) {
+        return exchangesEarly() && table.memberCount() - common(theirs.nodes()) > FEW_NODES;
     }
 
     /**
@@ -340,11 +385,12 @@ final class AntiEntropy implements MemberTable.Listener {
         hurryIfManyJoined();
     }
 
+    private boolean exchangesEarly() {
+        return started && config.has(Refinement.EAGER_GOSSIP);
+    }
+
     private void hurryIfManyJoined() {
-        if (started
-                && config.has(Refinement.EAGER_GOSSIP)
-                && early == null
-                && newcomers * SHARE > table.memberCount()) {
+        if (exchangesEarly() && early == null && newcomers * SHARE > table.memberCount()) {
             early = loop.schedule(earlyNanos / 2 + random.nextLong(earlyNanos / 2 + 1), () -> {
                 early = null;
                 exchangeWithRandomMember();

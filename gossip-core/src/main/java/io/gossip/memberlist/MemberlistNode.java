@@ -21,6 +21,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -200,6 +201,15 @@ public final class MemberlistNode {
      */
     public void introduce(Iterable<Message.Alive> announcements) {
         parts.membership.introduce(announcements);
+    }
+
+    /**
+     * Says to which members new nodes announce themselves directly, so that these depend less on gossip.
+     *
+     * @param members selects them by their versions
+     */
+    public void directNewsReach(Predicate<Versions> members) {
+        parts.antiEntropy.directNewsReach(members);
     }
 
     /**

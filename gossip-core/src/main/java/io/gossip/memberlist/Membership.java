@@ -53,6 +53,13 @@ final class Membership {
     /** How many states of other nodes may stay in memory until their chains are here. Further merges end before that. */
     static final int MAX_WAITING_MERGES = 16;
 
+    /** Where an alive message comes from. */
+    private enum Origin {
+        THIS_NODE,
+        NEWS,
+        COMMON_KNOWLEDGE
+    }
+
     private final MemberlistConfig config;
     private final EventLoop loop;
     private final MemberTable table;
@@ -218,7 +225,7 @@ final class Membership {
     void announce(Address address, Bytes meta, Runnable sent) {
         incarnation = Math.min(incarnation + 1, Message.MAX_UINT32);
         Alive announcement = new Alive(incarnation, config.name(), address, meta, ownVersions);
-        accept(proofs.prove(announcement), true, sent);
+        accept(proofs.prove(announcement), Origin.THIS_NODE, sent);
     }
 
     /** Announces this node again if its certificate was renewed: the old one may expire. */
@@ -290,10 +297,11 @@ final class Membership {
     }
 
     private void accept(Alive message) {
-        accept(message, false, Membership::doNothing);
+        accept(message, Origin.NEWS, Membership::doNothing);
     }
 
-    private void accept(Alive message, boolean bootstrap, Runnable sent) {
+    private void accept(Alive message, Origin origin, Runnable sent) {
+        boolean bootstrap = origin == Origin.THIS_NODE;
         boolean aboutSelf = message.node().equals(config.name());
         if ((aboutSelf && (leaving || (nameless && !bootstrap))) || !plausibility.versionsMakeSense(message)) {
             return;
@@ -354,7 +362,9 @@ final class Membership {
             sent.run();
         } else {
             entry.secret = false;
-            broadcast(message.node(), proofs.forGossip(message), sent);
+            if (origin != Origin.COMMON_KNOWLEDGE) {
+                broadcast(message.node(), proofs.forGossip(message), sent);
+            }
         }
         if (!before.isMember()) {
             application.joined(entry.snapshot());
@@ -482,6 +492,15 @@ final class Membership {
         application.left(entry.snapshot());
         if (entry.state() == NodeState.DEAD) {
             claims.died(entry, this::accept);
+        }
+    }
+
+    /** Accepts the alive nodes of a state without forwarding them. Those that need a proof or consent are left to {@link #merge}. */
+    void learnQuietly(List<PushPullNode> remote) {
+        for (PushPullNode node : remote) {
+            if (statement(node) instanceof Alive alive && !needsProof(alive) && !admission.needsConsent(alive)) {
+                accept(alive, Origin.COMMON_KNOWLEDGE, Membership::doNothing);
+            }
         }
     }
 

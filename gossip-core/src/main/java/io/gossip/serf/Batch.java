@@ -5,6 +5,7 @@ import io.gossip.wire.FieldNames;
 import io.gossip.wire.MsgpackReader;
 import io.gossip.wire.MsgpackWriter;
 import io.gossip.wire.StructFields;
+import io.gossip.wire.Versions;
 import io.gossip.wire.WireException;
 import io.gossip.wire.WireOutput;
 import java.util.ArrayList;
@@ -34,7 +35,12 @@ record Batch(String from, long number, List<Bytes> messages) implements SerfMess
 
     /** Whether a member reads batches, and answers the queries that only nodes of this engine know. */
     static boolean isReadBy(MemberRow member) {
-        return (member.node().versions().delegateMax() & VERSION_FLAG) != 0;
+        return isReadWith(member.node().versions());
+    }
+
+    /** Whether a member that announces these versions reads batches. */
+    static boolean isReadWith(Versions versions) {
+        return (versions.delegateMax() & VERSION_FLAG) != 0;
     }
 
     /** Bytes of an encoded batch beyond its messages. */

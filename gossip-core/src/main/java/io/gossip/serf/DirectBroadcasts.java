@@ -104,6 +104,7 @@ final class DirectBroadcasts {
     /** Must be called once, before the node starts. */
     void attach(MemberlistNode node) {
         memberlist = node;
+        node.directNewsReach(Batch::isReadWith);
     }
 
     /** Whether some members confirm nothing, so that events need gossip. */
