@@ -3,14 +3,22 @@ package io.gossip.memberlist;
 import io.gossip.runtime.EventLoop;
 import io.gossip.runtime.Timer;
 import io.gossip.wire.NodeState;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Probes one node after another, in rounds that include every node once (SWIM, section 4.3; protocol reference,
  * sections 8.1 and 8.2).
+ *
+ * <p>If each node chose on its own, a member could go unprobed for many seconds. So the calendar says whose
+ * {@linkplain Ring#inTurn turn} it is, and every member is probed once in each interval
+ * ({@link Refinement#SHARED_SCHEDULE}). Nothing else depends on the calendar: where clocks or member lists differ,
+ * the choices are as independent as in SWIM.
  *
  * <p>There is one probe at a time. The next one starts an interval after the start of the last one, or at its end if it
  * took longer. A member that may have failed is probed {@linkplain #probeNow out of turn}.
@@ -23,16 +31,26 @@ final class FailureDetector {
     private final Probe.Tools tools;
     private final long intervalNanos;
     private final long reapAfterNanos;
-    private int nextIndex;
+    private final boolean sharesSchedule;
+    private final Ring ring;
+    private final MassFailure massFailure;
+    private long turn;
+    private long turnOfCalendar;
+    private int probesSinceReaping;
     private @Nullable Probe running;
 
     private final Map<MemberEntry, Probe> outOfTurn = new HashMap<>();
     private @Nullable Timer nextProbe;
 
-    FailureDetector(Probe.Tools tools) {
+    FailureDetector(Probe.Tools tools, RandomGenerator random) {
         this.tools = tools;
         this.intervalNanos = tools.config().probing().interval().toNanos();
         this.reapAfterNanos = tools.config().gossip().toTheDead().toNanos();
+        this.sharesSchedule = tools.config().has(Refinement.SHARED_SCHEDULE);
+        this.ring = new Ring(tools.config().name());
+        this.massFailure = new MassFailure(tools, ring, target -> probeOutOfTurn(target, false));
+        this.turn = random.nextInt();
+        tools.table().listen(ring);
     }
 
     /**
@@ -43,10 +61,14 @@ final class FailureDetector {
     void start(long offsetNanos) {
         if (intervalNanos > 0) {
             nextProbe = loop().schedule(offsetNanos, this::probeNext);
+            if (sharesSchedule) {
+                tools.table().listen(massFailure);
+            }
         }
     }
 
     void stop() {
+        massFailure.stop();
         if (nextProbe != null) {
             nextProbe.cancel();
         }
@@ -60,17 +82,20 @@ final class FailureDetector {
     /** Probes a member immediately, unless that has already happened within the last interval or is not over yet. */
     void probeNow(String name) {
         MemberEntry target = tools.table().get(name);
-        if (intervalNanos == 0
-                || target == null
-                || target == tools.membership().self()
-                || target.state() != NodeState.ALIVE
+        if (intervalNanos > 0 && target != null && target != tools.membership().self()) {
+            probeOutOfTurn(target, true);
+        }
+    }
+
+    private void probeOutOfTurn(MemberEntry target, boolean urgent) {
+        if (target.state() != NodeState.ALIVE
                 || outOfTurn.containsKey(target)
                 || loop().nanoTime() - target.probedOutOfTurnAt < intervalNanos) {
             return;
         }
         target.probedOutOfTurnAt = loop().nanoTime();
         long nanos = tools.health().stretch(intervalNanos);
-        Probe probe = new Probe(tools, target, nanos, true, ended -> outOfTurn.remove(target));
+        Probe probe = new Probe(tools, target, nanos, urgent, ended -> outOfTurn.remove(target));
         outOfTurn.put(target, probe);
         probe.start();
     }
@@ -88,9 +113,11 @@ final class FailureDetector {
     }
 
     List<Inspection.OpenProbe> openProbesOutOfTurn() {
-        return outOfTurn.isEmpty()
+        Inspection.OpenProbe search = massFailure.openPing();
+        return outOfTurn.isEmpty() && search == null
                 ? List.of()
-                : outOfTurn.values().stream().map(Probe::inspect).toList();
+                : Stream.concat(outOfTurn.values().stream().map(Probe::inspect), Stream.ofNullable(search))
+                        .toList();
     }
 
     private void probeNext() {
@@ -114,22 +141,20 @@ final class FailureDetector {
     }
 
     private @Nullable MemberEntry nextTarget() {
-        MemberEntry self = tools.membership().self();
-        List<MemberEntry> order = tools.table().entries();
-        for (boolean secondPass = false; ; ) {
-            while (nextIndex < order.size()) {
-                MemberEntry entry = order.get(nextIndex++);
-                if (entry != self && !entry.isGone()) {
-                    return entry;
-                }
-            }
-            if (secondPass) {
-                return null;
-            }
-            tools.table().reapAndShuffle(self, reapAfterNanos, forgetLeaversAfterNanos(), loop().nanoTime());
-            nextIndex = 0;
-            secondPass = true;
+        if (probesSinceReaping++ >= ring.others()) {
+            probesSinceReaping = 1;
+            tools.table().reap(tools.membership().self(), reapAfterNanos, forgetLeaversAfterNanos(), loop().nanoTime());
         }
+        return ring.others() == 0 ? null : ring.inTurn(nextTurn());
+    }
+
+    /** A node with extended probes cannot keep up with the calendar, and takes the turns in order so that it skips no member. */
+    private long nextTurn() {
+        long before = turnOfCalendar;
+        Instant now = loop().calendarTime();
+        turnOfCalendar = (now.getEpochSecond() * 1_000_000_000L + now.getNano()) / intervalNanos;
+        turn = sharesSchedule && tools.health().score() == 0 && turnOfCalendar != before ? turnOfCalendar : turn + 1;
+        return turn;
     }
 
     /**

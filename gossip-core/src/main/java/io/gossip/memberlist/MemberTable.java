@@ -15,18 +15,21 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * All known nodes, by name and in the random order in which they are probed (protocol reference, section 7.1).
+ * All known nodes, by name and in a random order (protocol reference, section 7.1).
  *
  * <p>Nodes that are gone remain for a while, so that outdated messages about them are recognised.
  */
 @SuppressWarnings("EnumOrdinal") // only as the index of the counters
 final class MemberTable {
 
-    /** Notified when members join or leave, immediately after the table has changed. */
+    /** Notified when members join, are suspected or leave, immediately after the table has changed. */
     interface Listener {
 
         /** A node became a member, for the first time or again. */
         default void joined(MemberEntry entry) {}
+
+        /** A member that was alive is suspected. */
+        default void suspected(MemberEntry entry) {}
 
         /** A member is gone; its state shows whether it left or died. */
         default void gone(MemberEntry entry) {}
@@ -82,7 +85,7 @@ final class MemberTable {
         }
     }
 
-    /** All nodes in probe order, including those that are gone. */
+    /** All nodes, including those that are gone. */
     List<MemberEntry> entries() {
         return Collections.unmodifiableList(order);
     }
@@ -110,10 +113,7 @@ final class MemberTable {
         return count(NodeState.ALIVE) + count(NodeState.SUSPECT);
     }
 
-    /**
-     * Adds a node at a random position, so that nodes that learn of many members at once do not probe them in the same
-     * order (SWIM, section 4.3).
-     */
+    /** Adds a node at a random position, so that all nodes have different orders. */
     void add(MemberEntry entry) {
         byName.put(entry.name, entry);
         index(entry);
@@ -124,6 +124,7 @@ final class MemberTable {
 
     void changeState(MemberEntry entry, NodeState state, long nowNanos) {
         boolean wasGone = entry.isGone();
+        boolean wasAlive = entry.state() == NodeState.ALIVE;
         recount(entry.state(), -1);
         recount(state, 1);
         entry.state(state, nowNanos);
@@ -133,6 +134,8 @@ final class MemberTable {
         } else if (!wasGone && !state.isMember()) {
             unindex(entry);
             listeners.forEach(listener -> listener.gone(entry));
+        } else if (wasAlive && state == NodeState.SUSPECT) {
+            listeners.forEach(listener -> listener.suspected(entry));
         }
     }
 
@@ -147,13 +150,13 @@ final class MemberTable {
     }
 
     /**
-     * Removes nodes that have been gone for long enough, and shuffles the probe order.
+     * Removes nodes that have been gone for long enough.
      *
      * @param self this node, which is never removed, not even after it has left
      * @param deadForNanos how long dead nodes are kept
      * @param leftForNanos how long nodes that left are kept
      */
-    void reapAndShuffle(MemberEntry self, long deadForNanos, long leftForNanos, long nowNanos) {
+    void reap(MemberEntry self, long deadForNanos, long leftForNanos, long nowNanos) {
         for (Iterator<MemberEntry> each = order.iterator(); each.hasNext(); ) {
             MemberEntry entry = each.next();
             long keepNanos = entry.state() == NodeState.LEFT ? leftForNanos : deadForNanos;
@@ -163,7 +166,6 @@ final class MemberTable {
                 recount(entry.state(), -1);
             }
         }
-        shuffle(order);
     }
 
     /**

@@ -69,6 +69,7 @@ final class Membership {
     private final LocalHealth health;
     private final Plausibility plausibility;
     private final SecondOpinion secondOpinion;
+    private final Shortcut shortcut;
     private final MemberlistMetrics metrics;
     private final Admission admission;
     private final Claims claims;
@@ -101,6 +102,7 @@ final class Membership {
             LocalHealth health,
             Plausibility plausibility,
             SecondOpinion secondOpinion,
+            Shortcut shortcut,
             Claims claims,
             Warnings warnings,
             MemberlistMetrics metrics,
@@ -117,6 +119,7 @@ final class Membership {
         this.health = health;
         this.plausibility = plausibility;
         this.secondOpinion = secondOpinion;
+        this.shortcut = shortcut;
         this.metrics = metrics;
         this.claims = claims;
         this.admission = new Admission(application, table, config.name());
@@ -402,6 +405,7 @@ final class Membership {
                 Printable.of(notice.from()));
         // Without a name, so that it does not replace other queued updates about this node.
         broadcasts.add(null, notice, Membership::doNothing);
+        shortcut.accused(notice);
         application.refused(entry.snapshot());
     }
 
@@ -453,6 +457,9 @@ final class Membership {
         entry.incarnation = message.incarnation();
         entry.reportedBy(reporter);
         table.changeState(entry, NodeState.SUSPECT, loop.nanoTime());
+        if (!reporter.isEmpty()) {
+            shortcut.accused(message);
+        }
         application.suspected(entry.snapshot());
         entry.suspicion(suspicionOf(entry, message.from(), expected));
         log.debug("'{}' suspected by '{}'", Printable.of(message.node()), Printable.of(message.from()));
@@ -736,7 +743,9 @@ final class Membership {
         proofs.store(self, proofs.prove(self.announcement()).proof());
         health.adjust(1);
         log.debug("Refuting an accusation at incarnation {}", accused);
-        broadcast(self.name, proofs.forGossip(ownAnnouncement()), Membership::doNothing);
+        Alive refutation = proofs.forGossip(ownAnnouncement());
+        broadcast(self.name, refutation, Membership::doNothing);
+        shortcut.refuted(refutation);
         application.reannounced(self.snapshot());
     }
 

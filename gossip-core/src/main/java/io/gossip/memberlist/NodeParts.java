@@ -101,6 +101,7 @@ final class NodeParts implements Transport.Handler {
                 health,
                 plausibility,
                 new SecondOpinion(config, table, pendingAcks, sender),
+                new Shortcut(config, loop, table, sender),
                 new Claims(config, loop, table, sender),
                 warnings,
                 metrics,
@@ -130,7 +131,7 @@ final class NodeParts implements Transport.Handler {
                 Probe.newLimiter(loop),
                 warnings,
                 metrics);
-        this.failureDetector = new FailureDetector(probeTools);
+        this.failureDetector = new FailureDetector(probeTools, environment.random());
         this.watches = new Watches(probeTools, failureDetector, streams, badInput);
         application.onChange(watches::changed);
         this.antiEntropy = new AntiEntropy(

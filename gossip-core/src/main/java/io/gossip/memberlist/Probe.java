@@ -126,6 +126,11 @@ final class Probe implements PendingAcks.Listener, Transport.SendListener {
         return new LogLimiter(loop::nanoTime, SILENCE_AFTER_A_WARNING, NODES_WARNED_OF);
     }
 
+    /** The time after which an ack is late. */
+    static long lateNanos(MemberlistConfig config) {
+        return config.probing().timeout().toNanos() / LATE;
+    }
+
     /** Sends the ping. A suspect also receives the suspicion, so that it can refute immediately (Lifeguard, Buddy System). */
     void start() {
         begunAt = loop().nanoTime();
@@ -149,7 +154,7 @@ final class Probe implements PendingAcks.Listener, Transport.SendListener {
             long timeoutNanos = tools.config().probing().timeout().toNanos();
             long leftNanos = startedAt + timeoutNanos - loop().nanoTime();
             if (tools.config().has(Refinement.REFUSAL)) {
-                tcpTimer = loop().schedule(urgent ? 0 : timeoutNanos / LATE, this::askOverTcp);
+                tcpTimer = loop().schedule(urgent ? 0 : lateNanos(tools.config()), this::askOverTcp);
             }
             if (leftNanos > 0) {
                 timer = loop().schedule(leftNanos, this::askOthers);

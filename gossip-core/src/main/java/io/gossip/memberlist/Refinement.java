@@ -51,5 +51,12 @@ public enum Refinement {
      * New updates are sent immediately, and a node that has learned of many members soon starts the next push/pull. If
      * disabled, both wait for the regular interval.
      */
-    EAGER_GOSSIP
+    EAGER_GOSSIP,
+
+    /**
+     * All nodes derive their probe targets from the clock and the member list, so that every member is probed once in
+     * each interval, and they search for more failures when many members are suspected. If disabled, each node probes
+     * the members in its own order.
+     */
+    SHARED_SCHEDULE
 }

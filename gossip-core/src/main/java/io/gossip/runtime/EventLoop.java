@@ -18,7 +18,7 @@ public interface EventLoop {
     long nanoTime();
 
     /**
-     * The date and time, only for people: it may jump, so durations must be measured with {@link #nanoTime()}. May be called
+     * The date and time: it may be wrong or jump, so durations must be measured with {@link #nanoTime()}. May be called
      * from any thread.
      *
      * @return the time of the system clock in milliseconds, unless this loop has a time of its own

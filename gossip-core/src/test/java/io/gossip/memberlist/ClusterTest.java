@@ -104,7 +104,7 @@ class ClusterTest {
     void lossyLinksKillNoNode(int size, long seed) {
         cluster = new TestCluster(seed, name -> MemberlistConfig.lan(name).tcpFallback(false));
         cluster.form(size);
-        cluster.net.setLoss(0.05);
+        cluster.net.setLoss(0.07);
         cluster.net.setJitter(Duration.ofMillis(20));
         cluster.advance(Duration.ofMinutes(5));
         assertThat(cluster.running)

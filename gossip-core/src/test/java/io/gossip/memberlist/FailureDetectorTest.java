@@ -10,9 +10,12 @@ import io.gossip.wire.Message.Suspect;
 import io.gossip.wire.NodeState;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class FailureDetectorTest {
 
@@ -29,28 +32,44 @@ class FailureDetectorTest {
     }
 
     @Test
-    void probesEveryNodeOnceInEachPass() {
+    void probesEveryNodeOnceInEachRound() {
         healthy("b", "c", "d", "e", "f");
+        long start = rig.time.nanoTime();
+        rig.loop.calendar(nanos -> nanos - start + Duration.ofDays(1).toNanos());
         rig.failureDetector.start(0);
         rig.advanceMillis(49_999);
         assertThat(probed).hasSize(50);
-        for (int pass = 0; pass < 10; pass++) {
-            assertThat(new HashSet<>(probed.subList(5 * pass, 5 * pass + 5)))
-                    .as("pass %d", pass)
-                    .hasSize(5);
+        for (int round = 0; round < 10; round++) {
+            assertThat(probed.subList(5 * round, 5 * round + 5)).doesNotHaveDuplicates();
         }
     }
 
-    @Test
-    void drawsANewOrderForEachPass() {
-        healthy("b", "c", "d", "e", "f");
+    @ParameterizedTest
+    @ValueSource(doubles = {0, -1, 0.5, 2, 4, 1000})
+    void probesEveryMemberAtAnySpeedOfTheCalendar(double speed) {
+        healthy("b", "c", "d", "e");
+        long start = rig.time.nanoTime();
+        rig.loop.calendar(nanos -> (long) (speed * (nanos - start)));
         rig.failureDetector.start(0);
-        rig.advanceMillis(49_999);
-        HashSet<List<String>> orders = new HashSet<>();
-        for (int pass = 0; pass < 10; pass++) {
-            orders.add(List.copyOf(probed.subList(5 * pass, 5 * pass + 5)));
+        rig.advanceMillis(199_999);
+        assertThat(probed).hasSize(200);
+        assertThat(List.of("b", "c", "d", "e")).allMatch(name -> Collections.frequency(probed, name) >= 25);
+    }
+
+    @Test
+    void aNodeWithExtendedProbesSkipsNoMember() {
+        List<Peer> silent = rig.peers("b", "c", "d", "e", "f", "g", "h", "i", "j");
+        silent.forEach(peer -> peer.on(Ping.class, ping -> {
+            probed.add(peer.name);
+            rig.membership.alive(alive(peer.name, rig.incarnation(peer.name) + 1));
+        }));
+        rig.health.adjust(7);
+        rig.failureDetector.start(0);
+        rig.advanceMillis(100 * 8000);
+        for (int first = 0; first + 17 <= probed.size(); first++) {
+            assertThat(new HashSet<>(probed.subList(first, first + 17))).hasSize(9);
         }
-        assertThat(orders).hasSizeGreaterThan(5);
+        assertThat(probed).hasSizeGreaterThan(99);
     }
 
     @Test

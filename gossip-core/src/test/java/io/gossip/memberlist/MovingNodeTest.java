@@ -8,6 +8,7 @@ import io.gossip.wire.Address;
 import io.gossip.wire.NodeState;
 import java.time.Duration;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -119,7 +120,16 @@ class MovingNodeTest {
                 .start();
     }
 
+    /** A refusal is reported again each time that the node has refuted a suspicion; here it counts once. */
     private static List<String> eventsOf(TestNode witness, TestNode about) {
+        List<String> kinds = allEventsOf(witness, about);
+        return IntStream.range(0, kinds.size())
+                .filter(i -> !kinds.get(i).equals("refused") || kinds.indexOf("refused") == i)
+                .mapToObj(kinds::get)
+                .toList();
+    }
+
+    private static List<String> allEventsOf(TestNode witness, TestNode about) {
         return witness.application.events.stream()
                 .filter(event -> event.node().name().equals(about.name))
                 .map(RecordedApplication.Event::kind)

@@ -4,6 +4,8 @@ import io.gossip.runtime.EventLoop;
 import io.gossip.runtime.StallListener;
 import io.gossip.runtime.Timer;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.function.LongUnaryOperator;
 
 /** An event loop that counts the timers that wait on it, and whose tasks can take time. */
 final class ObservedLoop implements EventLoop {
@@ -11,6 +13,7 @@ final class ObservedLoop implements EventLoop {
     private final EventLoop loop;
     private int waiting;
     private long spentNanos;
+    private LongUnaryOperator calendar = nanos -> nanos;
 
     ObservedLoop(EventLoop loop) {
         this.loop = loop;
@@ -29,6 +32,16 @@ final class ObservedLoop implements EventLoop {
     @Override
     public long nanoTime() {
         return loop.nanoTime() + spentNanos;
+    }
+
+    /** Sets how the nanoseconds since 1970 follow from those of the loop. */
+    void calendar(LongUnaryOperator newCalendar) {
+        calendar = newCalendar;
+    }
+
+    @Override
+    public Instant calendarTime() {
+        return Instant.EPOCH.plusNanos(calendar.applyAsLong(nanoTime()));
     }
 
     @Override

@@ -23,6 +23,7 @@ final class DirectMessages {
     private record Told(InetSocketAddress receiver, Message news) {}
 
     private static final long ROUNDING = 1_000_000;
+    private static final int SMALL_CLUSTER = 16;
 
     private final Witness witness;
     private final Consumer<String> coverage;
@@ -38,7 +39,8 @@ final class DirectMessages {
     /** The last death after which the process told another node with the same name, by name. */
     private final Map<String, Belief> succeeded = new HashMap<>();
 
-    private final Map<Told, Integer> told = new HashMap<>();
+    private final Map<Told, Integer> ownNews = new HashMap<>();
+    private final Map<Told, Integer> shortcuts = new HashMap<>();
 
     DirectMessages(Witness witness, Consumer<String> coverage) {
         this.witness = witness;
@@ -60,21 +62,35 @@ final class DirectMessages {
         } else if (messages.size() == 2 && first instanceof Suspect question && messages.get(1) instanceof Ping) {
             return mail.isLate() || isLastQuestion(question);
         } else if (messages.size() == 1 && first instanceof Alive answer) {
-            return mail.isLate() || isCorrection(mail, answer) || isOwnNews(mail, answer.node(), answer);
+            return mail.isLate()
+                    || isCorrection(mail, answer)
+                    || isOwnNews(mail, answer.node(), answer)
+                    || isShortcut(mail, answer.node(), answer);
         } else if (messages.size() == 1 && first instanceof Dead leave && leave.isLeave()) {
             return isOwnNews(mail, leave.node(), leave);
         }
-        return messages.size() == 1 && first instanceof Suspect objection && isObjection(mail, objection);
+        return messages.size() == 1
+                && first instanceof Suspect suspicion
+                && (isObjection(mail, suspicion) || isShortcut(mail, suspicion.from(), suspicion));
+    }
+
+    /** In a large cluster, a process sends each of its own suspicions and refutations once to each member. */
+    private boolean isShortcut(Mail mail, String author, Message message) {
+        return author.equals(witness.name())
+                && witness.life().node().inspect().knownNodes() > SMALL_CLUSTER
+                && isFirst(shortcuts, mail, message)
+                && counted("suspicion or refutation sent to all");
     }
 
     /**
-     * A process with Serf sends each of its own announcements, and that it has left, once to each member. A crashed member and its successor
-     * may have the same address.
+     * A process with Serf sends each of its own announcements, and that it has left, once to each member.
      */
     private boolean isOwnNews(Mail mail, String node, Message message) {
-        if (!node.equals(witness.name()) || witness.life().serf().isEmpty()) {
-            return false;
-        }
+        return node.equals(witness.name()) && witness.life().serf().isPresent() && isFirst(ownNews, mail, message);
+    }
+
+    /** A crashed member and its successor may have the same address. */
+    private boolean isFirst(Map<Told, Integer> told, Mail mail, Message message) {
         InetSocketAddress receiver = mail.packet().to();
         int times = told.merge(new Told(receiver, message), 1, Integer::sum);
         return times == 1 || times <= membersAt(receiver);

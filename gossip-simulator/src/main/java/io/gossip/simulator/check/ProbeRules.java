@@ -108,9 +108,7 @@ final class ProbeRules extends Rules {
         if (now.pendingAnswers() != waiting) {
             violated(Safety.S21, "it waits for " + now.pendingAnswers() + " answers instead of " + waiting);
         }
-        List<OpenProbe> outOfTurn = now.probesOutOfTurn();
-        if (outOfTurn.size() > 1
-                && outOfTurn.stream().map(OpenProbe::node).distinct().count() < outOfTurn.size()) {
+        if (now.probesOutOfTurn().size() > 1 && probesAMemberTwice(now.probesOutOfTurn())) {
             violated(Safety.S21, "it probes a member twice out of turn: " + open);
         }
         if (open.isEmpty()) {
@@ -123,6 +121,13 @@ final class ProbeRules extends Rules {
                 violated(Safety.S21, probe + " is still open at " + witness.now());
             }
         }
+    }
+
+    /** The short pings of a search for failed members do not count. */
+    private boolean probesAMemberTwice(List<OpenProbe> outOfTurn) {
+        long interval = config().probing().interval().toNanos();
+        Set<String> members = new HashSet<>();
+        return outOfTurn.stream().anyMatch(probe -> probe.intervalNanos() >= interval && !members.add(probe.node()));
     }
 
     /** There are no more open pings than requests during the time that one may take. */

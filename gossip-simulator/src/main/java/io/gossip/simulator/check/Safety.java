@@ -49,7 +49,7 @@ public enum Safety {
     /** Names. */
     S20("no node takes over the name of a member"),
     /** Open probes. */
-    S21("a node has one open probe at a time, beside those that failed calls cause, and each ends"),
+    S21("a node has one open probe at a time, beside those that failed calls and mass failures cause, and each ends"),
     /** Determinism. */
     S22("the same seed gives the same run", "checked by the build, which runs each seed twice"),
     /** Lamport clocks. */

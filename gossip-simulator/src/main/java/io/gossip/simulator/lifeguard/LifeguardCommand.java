@@ -160,7 +160,8 @@ public final class LifeguardCommand implements Callable<Integer> {
             return 0;
         }
         Tables tables = new Tables(plan, outcomes, grid, repetitions);
-        String text = heading(runs, outcomes) + (what == What.TUNING ? tables.tuning() : tables.all());
+        String text = heading(runs, outcomes)
+                + (what == What.TUNING ? tables.tuning() : out == null ? tables.all() : tables.forManual());
         if (out == null) {
             terminal.print(text);
             terminal.flush();

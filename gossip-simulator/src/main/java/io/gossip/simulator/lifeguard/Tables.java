@@ -65,6 +65,11 @@ record Tables(Map<Experiment, List<Run>> runs, Outcomes outcomes, Grid grid, int
                 + pauses();
     }
 
+    /** The manual leaves out the two figures. */
+    String forManual() {
+        return falsePositives() + latency() + load() + tuning() + pauses();
+    }
+
     private String falsePositives() {
         List<Integer> all = grid.members();
         return table(
