@@ -745,8 +745,8 @@ final class Membership {
         log.debug("Refuting an accusation at incarnation {}", accused);
         Alive refutation = proofs.forGossip(ownAnnouncement());
         broadcast(self.name, refutation, Membership::doNothing);
-        shortcut.refuted(refutation);
         application.reannounced(self.snapshot());
+        shortcut.refuted(refutation);
     }
 
     private Suspicion suspicionOf(MemberEntry entry, String from, int expected) {

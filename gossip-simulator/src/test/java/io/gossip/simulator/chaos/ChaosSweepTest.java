@@ -48,6 +48,7 @@ class ChaosSweepTest {
             "correction sent",
             "refutation sent to the accuser",
             "objection sent",
+            "suspicion or refutation sent to all",
             "health worse",
             "health better",
             "unreadable packet",
