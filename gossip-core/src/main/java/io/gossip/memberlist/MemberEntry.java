@@ -57,7 +57,7 @@ final class MemberEntry {
 
     /** Creates a row for a new node, which counts as dead until its alive message has been applied. */
     MemberEntry(String name, Address address, Bytes meta, Versions versions, long nowNanos) {
-        this.name = name;
+        this.name = name.intern(); // a simulation has a row for each pair of nodes
         this.address = address;
         this.meta = meta;
         this.versions = versions;

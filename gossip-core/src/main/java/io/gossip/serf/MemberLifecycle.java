@@ -11,6 +11,7 @@ import io.gossip.serf.Intents.Intent;
 import io.gossip.wire.NodeState;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
@@ -359,12 +360,13 @@ final class MemberLifecycle implements EventDelegate {
     /** Removes members that have been gone for long enough, and old intents (6.10). Must be called periodically. */
     void reap(long nowNanos) {
         List<MemberRow> expired = new ArrayList<>();
-        for (MemberRow row : members.rows()) {
+        for (MemberRow row : members.gone()) {
             long limit = row.status == MemberStatus.FAILED ? failedNanos : leftNanos;
-            if (row.isGone() && nowNanos - row.goneAtNanos > limit) {
+            if (nowNanos - row.goneAtNanos > limit) {
                 expired.add(row);
             }
         }
+        expired.sort(Comparator.comparing(row -> row.name));
         expired.forEach(this::forget);
         if (ownTimeouts != null) {
             ownTimeouts.check(nowNanos, this::forget);
