@@ -8,8 +8,10 @@ import io.gossip.serf.Member;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
@@ -49,6 +51,9 @@ final class MonitoredInstances {
     private final Function<String, Optional<Member>> members;
     private final Supplier<List<ProxiedInstance>> proxied;
     private final LongSupplier nanoTime;
+
+    /** How many of the offered instances have each address and each id. */
+    private final Map<List<Object>, Integer> users = new HashMap<>();
 
     private Catalog offered = Catalog.EMPTY;
     private List<Missing> missing = List.of();
@@ -115,17 +120,34 @@ final class MonitoredInstances {
         Catalog now = catalog.get();
         List<Missing> candidates = new ArrayList<>(missing);
         if (now != offered) {
-            instances(offered).forEach(instance -> candidates.add(new Missing(instance, State.UP, nanos)));
+            ofChangedServices(offered, now).forEach(instance -> {
+                count(instance, -1);
+                candidates.add(new Missing(instance, State.UP, nanos));
+            });
+            ofChangedServices(now, offered).forEach(instance -> count(instance, 1));
             // A successor has the address of an instance, or its id.
-            Set<List<Object>> taken = new HashSet<>();
-            instances(now).forEach(instance -> taken.addAll(List.of(address(instance), id(instance))));
-            candidates.removeIf(gone -> taken.contains(address(gone.instance)) || taken.contains(id(gone.instance)));
+            candidates.removeIf(
+                    gone -> users.containsKey(address(gone.instance)) || users.containsKey(id(gone.instance)));
             offered = now;
         }
         missing = candidates.stream()
                 .flatMap(gone -> explain(gone, nanos).stream())
                 .filter(gone -> nanos - gone.nanos < KEPT_FOR.toNanos())
                 .toList();
+    }
+
+    /** The instances of those services of a catalog that differ in another one. */
+    @SuppressWarnings("ReferenceEquality") // a service keeps its list of instances until they change
+    private static Stream<ServiceInstance> ofChangedServices(Catalog catalog, Catalog other) {
+        return catalog.services().stream()
+                .filter(service -> catalog.instances(service) != other.instances(service))
+                .flatMap(service -> catalog.instances(service).stream());
+    }
+
+    private void count(ServiceInstance instance, int change) {
+        for (List<Object> key : List.of(address(instance), id(instance))) {
+            users.merge(key, change, (count, more) -> count + more == 0 ? null : count + more);
+        }
     }
 
     /** Empty if the instance has left. */
