@@ -1,8 +1,10 @@
 package main
 
 import (
+	"fmt"
 	"math"
 	"math/rand/v2"
+	"os"
 	"slices"
 	"strconv"
 	"strings"
@@ -100,9 +102,9 @@ func deployOnce(c *cluster, attempt int) {
 	withinASecond(wave, func(i int) {
 		value := strconv.Itoa(fresh[i].view().port) + strings.Repeat("x", 90)
 		offered.begin(seen(value))
-		running.Go(func() { must(fresh[i].update(value)) })
+		running.Go(func() { mention(fresh[i].update(value)) })
 		left.begin(avoided(old[i].view().port))
-		running.Go(func() { must(old[i].leave()) })
+		running.Go(func() { mention(old[i].leave()) })
 	})
 	await(deployLimit, func() bool { return left.over() && offered.over() })
 	stopPolling()
@@ -110,6 +112,13 @@ func deployOnce(c *cluster, attempt int) {
 	left.record("deploy", nodes, attempt, "avoided")
 	offered.record("deploy", nodes, attempt, "offered")
 	record("deploy", nodes, attempt, "wrongful_failures", float64(c.failures()-failuresBefore))
+}
+
+// mention goes on after an error: under load, serf stops waiting for its broadcast after five seconds, but still sends it.
+func mention(err error) {
+	if err != nil {
+		fmt.Fprintln(os.Stderr, err)
+	}
 }
 
 func withinASecond(times int, step func(int)) {
