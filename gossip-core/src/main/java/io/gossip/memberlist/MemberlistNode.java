@@ -410,7 +410,7 @@ public final class MemberlistNode {
         }
         if (parts.membership.hasLeft()) {
             sendAlone(member, List.of(new Message.Dead(self.incarnation, self.name, self.name)));
-        } else if (parts.packetKeys == null || !parts.packetKeys.areSpreading()) {
+        } else if (!parts.keyIsNew()) {
             parts.proofs.forAllAtOnce(self.announcement()).ifPresent(alive -> sendAlone(member, List.of(alive)));
         }
     }

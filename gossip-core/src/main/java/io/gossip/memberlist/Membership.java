@@ -743,10 +743,9 @@ final class Membership {
         proofs.store(self, proofs.prove(self.announcement()).proof());
         health.adjust(1);
         log.debug("Refuting an accusation at incarnation {}", accused);
-        Alive refutation = proofs.forGossip(ownAnnouncement());
-        broadcast(self.name, refutation, Membership::doNothing);
+        broadcast(self.name, proofs.forGossip(ownAnnouncement()), Membership::doNothing);
         application.reannounced(self.snapshot());
-        shortcut.refuted(refutation);
+        proofs.forAllAtOnce(ownAnnouncement()).ifPresent(shortcut::refuted);
     }
 
     private Suspicion suspicionOf(MemberEntry entry, String from, int expected) {

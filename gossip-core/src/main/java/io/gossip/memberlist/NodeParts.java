@@ -101,7 +101,7 @@ final class NodeParts implements Transport.Handler {
                 health,
                 plausibility,
                 new SecondOpinion(config, table, pendingAcks, sender),
-                new Shortcut(config, loop, table, sender),
+                new Shortcut(config, loop, table, sender, this::keyIsNew),
                 new Claims(config, loop, table, sender),
                 warnings,
                 metrics,
@@ -233,6 +233,11 @@ final class NodeParts implements Transport.Handler {
     @Override
     public void quicConnectionsCounted(int connections) {
         metrics.quicConnectionsCounted(connections);
+    }
+
+    /** Whether many members may lack the key of this node's packets. */
+    boolean keyIsNew() {
+        return packetKeys != null && packetKeys.areSpreading();
     }
 
     private StreamClient streamClient() {

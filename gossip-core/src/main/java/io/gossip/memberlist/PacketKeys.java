@@ -21,8 +21,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The keys that encrypt packets between nodes with certificates (protocol reference, section 12.5). Nobody configures
- * them: nodes tell each other all their keys whenever they open a TLS stream, and one member makes a new key every hour.
+ * The keys that encrypt packets between nodes with certificates (protocol reference, section 12.5). They are not
+ * configured: nodes tell each other all their keys whenever they open a TLS stream, and one member makes a new key every hour.
  *
  * <p>A new key reaches all members with their regular exchanges of state, so nodes encrypt with it only after
  * {@link #SETTLING_EXCHANGES} of them. A node that has nevertheless missed it asks for it; see {@link MissingKeys}.

@@ -26,7 +26,7 @@ import org.slf4j.LoggerFactory;
  * Gives each {@link Proof} the form that its reader needs (protocol reference, section 12.6): the full one for {@link
  * Identities}, the short one for the table and for nodes that read fingerprints, and the long one for all others.
  *
- * <p>The form is chosen by the node that sends a proof, not by its author. So nobody has to announce itself again when
+ * <p>The form is chosen by the node that sends a proof, not by its author. So no node has to announce itself again when
  * the first node of an earlier release joins, or the last one leaves.
  */
 final class Proofs {
@@ -239,7 +239,7 @@ final class Proofs {
         return sent.length() <= Alive.MAX_PROOF_BYTES ? sent : proof.shortForm();
     }
 
-    /** What this node adds to its state: its own chain, so that nobody has to connect to it for that. */
+    /** What this node adds to its state: its own chain, so that no member has to connect to it for that. */
     Bytes ownChain() {
         MemberEntry self = table.get(config.name());
         Proof own = self == null ? null : read(self.proof);

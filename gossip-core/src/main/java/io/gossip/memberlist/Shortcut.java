@@ -7,6 +7,7 @@ import io.gossip.wire.Message.Suspect;
 import io.gossip.wire.NodeState;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 
 /**
  * Sends this node's own suspicions and refutations straight to every live member of a large cluster. When a zone fails or returns, gossip
@@ -31,13 +32,16 @@ final class Shortcut {
     private final EventLoop loop;
     private final MemberTable table;
     private final PacketSender sender;
+    private final BooleanSupplier keyIsNew;
     private long paidUntil;
 
-    Shortcut(MemberlistConfig config, EventLoop loop, MemberTable table, PacketSender sender) {
+    /** Sends nothing while {@code keyIsNew}: all members that lack the key of a packet would ask this node for it at once. */
+    Shortcut(MemberlistConfig config, EventLoop loop, MemberTable table, PacketSender sender, BooleanSupplier keyIsNew) {
         this.config = config;
         this.loop = loop;
         this.table = table;
         this.sender = sender;
+        this.keyIsNew = keyIsNew;
         this.paidUntil = loop.nanoTime();
     }
 
@@ -56,7 +60,7 @@ final class Shortcut {
         long now = loop.nanoTime();
         long cost = table.memberCount() * NANOS_PER_RECEIVER;
         long debt = Math.max(0, paidUntil - now) + cost;
-        if (!config.has(Refinement.EAGER_GOSSIP) || table.memberCount() <= SMALL_CLUSTER || debt > burst * cost) {
+        if (!config.has(Refinement.EAGER_GOSSIP) || table.memberCount() <= SMALL_CLUSTER || debt > burst * cost || keyIsNew.getAsBoolean()) {
             return;
         }
         paidUntil = now + debt;

@@ -41,7 +41,7 @@ class AdmissionTest {
             rig.health,
             new Plausibility(rig.config.admission(), rig.table, rig.badInput),
             new SecondOpinion(rig.config, rig.table, rig.pendingAcks, rig.sender),
-            new Shortcut(rig.config, rig.loop, rig.table, rig.sender),
+            new Shortcut(rig.config, rig.loop, rig.table, rig.sender, () -> false),
             new Claims(rig.config, rig.loop, rig.table, rig.sender),
             rig.warnings,
             rig.metrics,

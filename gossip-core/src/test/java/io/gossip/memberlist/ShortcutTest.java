@@ -69,6 +69,14 @@ class ShortcutTest {
     }
 
     @Test
+    void sendsNothingWithAKeyThatMembersMayLack() {
+        List<Peer> peers = peers(20);
+        new Shortcut(rig.config, rig.loop, rig.table, rig.sender, () -> true).accused(suspect("b", 1, "a"));
+        rig.advanceMillis(1);
+        assertThat(peers).allMatch(peer -> peer.heard.isEmpty());
+    }
+
+    @Test
     void needsEagerGossip() {
         rig = new Rig(settings -> settings.gossipInterval(Duration.ZERO).without(Refinement.EAGER_GOSSIP));
         assertOnlyGossips(peers(20));

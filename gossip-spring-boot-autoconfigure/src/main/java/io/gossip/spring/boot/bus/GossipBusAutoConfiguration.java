@@ -3,9 +3,8 @@ package io.gossip.spring.boot.bus;
 import io.gossip.GossipNode;
 import io.gossip.serf.Serf;
 import io.gossip.spring.boot.GossipAutoConfiguration;
-import io.gossip.spring.boot.test.VirtualMembers;
-import org.springframework.beans.factory.BeanFactoryUtils;
-import org.springframework.beans.factory.ListableBeanFactory;
+import io.gossip.spring.boot.internal.SpringTests;
+import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.annotation.Qualifier;
 import org.springframework.boot.LazyInitializationExcludeFilter;
@@ -39,11 +38,9 @@ public final class GossipBusAutoConfiguration {
             ObjectProvider<JsonMapper> mapper,
             @Qualifier("busJsonConverter") MessageConverter converter,
             BusConsumer consumer,
-            ListableBeanFactory beans) {
+            BeanFactory beans) {
         // The node of a test has no sockets unless the test asks for them, so only its virtual members can reach it.
-        boolean test =
-                BeanFactoryUtils.beanNamesForTypeIncludingAncestors(beans, VirtualMembers.class, false, false).length
-                        > 0;
+        boolean test = SpringTests.isTest(beans);
         return new GossipBusBridge(
                 serf,
                 properties.getDestination(),
