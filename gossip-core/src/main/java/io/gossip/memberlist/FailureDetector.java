@@ -77,6 +77,7 @@ final class FailureDetector {
             running = null;
         }
         outOfTurn.values().forEach(Probe::cancel);
+        outOfTurn.clear();
     }
 
     /** Probes a member immediately, unless that has already happened within the last interval or is not over yet. */

@@ -45,6 +45,7 @@ final class MassFailure implements MemberTable.Listener, PendingAcks.Listener {
     private long pausedUntil;
     private int passed;
     private int answers;
+    private boolean stopped;
     private @Nullable OpenProbe open;
     private @Nullable Timer next;
 
@@ -59,10 +60,11 @@ final class MassFailure implements MemberTable.Listener, PendingAcks.Listener {
     @Override
     public void suspected(MemberEntry entry) {
         long now = loop.nanoTime();
-        if (tools.table().count(NodeState.SUSPECT) >= Math.max(2, ring.others() / ONE_IN) && now - pausedUntil >= 0) {
+        boolean many = tools.table().count(NodeState.SUSPECT) >= Math.max(2, ring.others() / ONE_IN);
+        if (many && !stopped && now - pausedUntil >= 0) {
             pausedUntil =
                     now + PAUSE_INTERVALS * tools.config().probing().interval().toNanos();
-            stop();
+            endPing();
             pinged.clear();
             passed = 0;
             answers = 0;
@@ -86,6 +88,11 @@ final class MassFailure implements MemberTable.Listener, PendingAcks.Listener {
     }
 
     void stop() {
+        stopped = true;
+        endPing();
+    }
+
+    private void endPing() {
         if (open != null) {
             tools.pendingAcks().remove(open.sequence());
             open = null;
@@ -96,7 +103,7 @@ final class MassFailure implements MemberTable.Listener, PendingAcks.Listener {
     }
 
     private void pingNext() {
-        stop();
+        endPing();
         while (answers < ANSWERS && passed < Math.min(MOST_SUCCESSORS, ring.others())) {
             MemberEntry successor = ring.successor(passed++);
             if (successor.state() == NodeState.ALIVE) {

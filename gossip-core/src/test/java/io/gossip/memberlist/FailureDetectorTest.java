@@ -257,6 +257,16 @@ class FailureDetectorTest {
     }
 
     @Test
+    void stopsProbesOutOfTurn() {
+        rig.peer("b");
+        rig.advanceMillis(1000);
+        rig.failureDetector.probeNow("b");
+        rig.failureDetector.stop();
+        assertThat(rig.failureDetector.openProbesOutOfTurn()).isEmpty();
+        assertThat(rig.pendingAcks.size()).isZero();
+    }
+
+    @Test
     void stopsBetweenProbes() {
         healthy("b");
         rig.failureDetector.start(0);

@@ -89,7 +89,8 @@ class MassFailureTest {
         rig.membership.suspect(Say.suspect(successors.get(19).name, 1, "z"));
         rig.advanceMillis(1);
         search.stop();
-        rig.advanceMillis(1000);
+        rig.advanceMillis(15_000);
+        suspect(17);
         assertThat(pinged).containsExactly(0);
         assertThat(rig.pendingAcks.size()).isZero();
     }
