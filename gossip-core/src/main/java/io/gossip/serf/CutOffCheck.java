@@ -5,6 +5,7 @@ import io.gossip.runtime.EventLoop;
 import io.gossip.runtime.Outbox;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.NavigableSet;
@@ -17,8 +18,14 @@ import java.util.TreeSet;
  * members do not count: those whose hosts refuse connections, because their processes have ended, and those that had already fallen silent
  * while the others still answered.
  *
- * <p>The suspicion ends for each member when it returns, and for all others some time after any node has joined: by then this node is
- * connected again, and every live member has announced itself.
+ * <p>Most members are silent if they outnumber this node and the members that it can reach. A node that is cut off probes slowly and needs
+ * minutes to suspect everyone, so at first only the few members that have just answered its probes count as reachable. Once {@value #SAMPLE}
+ * members have answered and no further one has fallen silent meanwhile, the loss is taken to be complete, and all that are not suspected
+ * count. That takes a few probes in a cluster of any size. A minority hardly gets that far before it suspects a majority, because all its
+ * nodes keep finding silent members.
+ *
+ * <p>The suspicion ends for each member when it returns. It ends for all others some time after the silent members have ceased to be most,
+ * or after any node has joined: by then this node is connected again, and every live member has announced itself.
  */
 final class CutOffCheck {
 
@@ -30,6 +37,9 @@ final class CutOffCheck {
 
     /** How long live members need to announce themselves. */
     private static final long RETURN_NANOS = 10_000_000_000L;
+
+    /** How many members must answer to speak for all that are not suspected. */
+    private static final int SAMPLE = 4;
 
     private static final Comparator<MemberRow> BY_LAST_ANSWER =
             (one, other) -> one.answeredAtNanos == other.answeredAtNanos
@@ -50,6 +60,9 @@ final class CutOffCheck {
 
     /** Present members that are not suspected. Those that have not answered recently are removed when they are counted. */
     private final Set<MemberRow> answering;
+
+    /** The first members that have answered a probe since any member last fell silent. */
+    private final Set<String> sample = new HashSet<>();
 
     /** Members that have fallen silent and failed, and are no longer suspected. Old failures are removed at the next one. */
     private final Set<MemberRow> failed;
@@ -80,6 +93,11 @@ final class CutOffCheck {
         this.missed = members.select(row -> hasFailedSilently(row) && row.suspected, new TreeSet<>(BY_LAST_ANSWER));
     }
 
+    /** Called when a member that was not suspected turns out to be silent. */
+    void fellSilent() {
+        sample.clear();
+    }
+
     /** Called when a member has failed. */
     void failed() {
         if (!enabled) {
@@ -105,14 +123,14 @@ final class CutOffCheck {
     }
 
     /**
-     * Whether most members are silent. Suspected members count before they have failed, and members that have not answered recently do not
-     * count at all: a node that is cut off probes slowly, and needs a minute to notice that ten others are silent.
+     * Whether most members are silent. Suspected members count before they have failed.
      *
      * @param together how many members have failed together
      */
     private boolean isCutOff(int together) {
         answering.removeIf(row -> !hasAnswered(row));
-        return together + silent.size() > answering.size() + 1;
+        int reachable = sample.size() < SAMPLE ? answering.size() : members.presentOthers() - silent.size();
+        return together + silent.size() > reachable + 1;
     }
 
     private static boolean hasFailedSilently(MemberRow row) {
@@ -132,6 +150,9 @@ final class CutOffCheck {
         MemberRow row = members.get(name);
         if (row != null) {
             answered(row);
+            if (sample.size() < SAMPLE) {
+                sample.add(name);
+            }
         }
     }
 

@@ -181,6 +181,9 @@ final class MemberLifecycle implements EventDelegate {
         }
         boolean intended =
                 row.status == MemberStatus.LEAVING || (node.state() == NodeState.LEFT && !staying.getAsBoolean());
+        if (!intended && !row.suspected) {
+            cutOffCheck.fellSilent();
+        }
         row.because(whyGone(row, node, intended), node.reportedBy(), loop);
         refresh(row, node);
         row.status = intended ? MemberStatus.LEFT : MemberStatus.FAILED;
@@ -241,6 +244,9 @@ final class MemberLifecycle implements EventDelegate {
         if (row != null) {
             if (!row.suspected) {
                 row.because(refused ? Reason.REFUSED : Reason.SILENT, node.reportedBy(), loop);
+                if (!refused) {
+                    cutOffCheck.fellSilent();
+                }
             }
             refresh(row, node);
             row.suspected = true;

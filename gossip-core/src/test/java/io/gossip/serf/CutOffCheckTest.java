@@ -5,10 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.gossip.memberlist.MemberlistConfig;
 import java.time.Duration;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
-/** A cluster of this node and four others. */
+/** A cluster of this node and four others, unless a test adds more. */
 class CutOffCheckTest {
 
     private LifecycleRig rig = new LifecycleRig();
@@ -158,6 +161,86 @@ class CutOffCheckTest {
         rig.time.advance(Duration.ofSeconds(10));
         rig.cutOffCheck.check();
         assertThat(suspected()).isEmpty();
+    }
+
+    @ParameterizedTest(name = "{0} of {1}")
+    @CsvSource({"7, 21", "10, 100", "45, 100", "50, 100", "450, 1000"})
+    void aMinorityHasFailedIfTheOthersHaveAnsweredSinceItFellSilent(int few, int size) {
+        List<String> lost = growTo(size).subList(0, few);
+        lost.forEach(rig::suspected);
+        answerInTurn("a", "b", "c", "d");
+        lost.forEach(rig::gone);
+        assertThat(suspected()).isEmpty();
+    }
+
+    @ParameterizedTest(name = "{0} of {1}")
+    @CsvSource({"7, 21", "10, 100", "45, 100", "450, 1000"})
+    void aMinorityIsKeptUntilTheOthersAnswer(int few, int size) {
+        List<String> lost = growTo(size).subList(0, few);
+        lost.forEach(rig::suspected);
+        lost.forEach(rig::gone);
+        checkLater();
+        assertThat(suspected()).hasSize(few);
+        answerInTurn("a", "b", "c", "d");
+        checkLater();
+        assertThat(suspected()).isEmpty();
+    }
+
+    @ParameterizedTest(name = "{0} of {1}")
+    @CsvSource({"11, 21", "51, 100", "700, 1000"})
+    void aMajorityIsKeptAlthoughTheOthersAnswer(int most, int size) {
+        List<String> lost = growTo(size).subList(0, most);
+        lost.forEach(rig::suspected);
+        answerInTurn("a", "b", "c", "d");
+        lost.forEach(rig::gone);
+        checkLater();
+        assertThat(suspected()).hasSize(most);
+    }
+
+    @Test
+    void answersDoNotSpeakForTheOthersWhileMoreMembersFallSilent() {
+        List<String> others = growTo(100);
+        others.subList(0, 10).forEach(rig::suspected);
+        answerInTurn("a", "b", "c", "d");
+        rig.suspected(others.get(10));
+        others.subList(0, 10).forEach(rig::gone);
+        assertThat(suspected()).hasSize(11);
+
+        answerInTurn("a", "b", "c", "d");
+        rig.gone(others.get(11)); // this node has missed the suspicion
+        checkLater();
+        assertThat(suspected()).hasSize(12);
+    }
+
+    @Test
+    void threeMembersThatKeepAnsweringDoNotSpeakForTheOthers() {
+        List<String> lost = growTo(100).subList(0, 10);
+        lost.forEach(rig::suspected);
+        answerInTurn("a", "b", "c", "a", "b", "c");
+        lost.forEach(rig::gone);
+        checkLater();
+        assertThat(suspected()).hasSize(10);
+    }
+
+    /** Returns the members that it adds. */
+    private List<String> growTo(int size) {
+        List<String> added =
+                IntStream.range(rig.members.size(), size).mapToObj(i -> "n" + i).toList();
+        added.forEach(rig::join);
+        rig.time.advance(Duration.ofSeconds(10));
+        return added;
+    }
+
+    private void answerInTurn(String... names) {
+        for (String name : names) {
+            rig.time.advance(Duration.ofSeconds(1));
+            rig.answered(name);
+        }
+    }
+
+    private void checkLater() {
+        rig.time.advance(rig.config.reapInterval());
+        rig.cutOffCheck.check();
     }
 
     @Test
