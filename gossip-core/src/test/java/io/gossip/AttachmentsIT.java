@@ -1,5 +1,6 @@
 package io.gossip;
 
+import static io.gossip.Nodes.address;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.awaitility.Awaitility.await;
@@ -10,11 +11,10 @@ import io.gossip.discovery.internal.ProxiedInstance;
 import io.gossip.discovery.internal.ProxiedInstances;
 import io.gossip.testing.Authority;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -26,7 +26,8 @@ class AttachmentsIT {
     private static final Authority AUTHORITY = new Authority("cluster");
     private static final String LARGE = "x".repeat(16_000);
 
-    private final List<GossipNode> open = new ArrayList<>();
+    @AutoClose
+    private final Nodes nodes = new Nodes();
 
     enum Protection {
         NONE,
@@ -35,18 +36,13 @@ class AttachmentsIT {
         QUIC
     }
 
-    @AfterEach
-    void closeAll() {
-        open.forEach(GossipNode::shutdown);
-    }
-
     @ParameterizedTest
     @EnumSource
     void aNodeHasAllMetadataWhenItsFirstJoinEnds(Protection protection) {
-        GossipNode owner = start(node("billing", protection));
+        GossipNode owner = nodes.start(node("billing", protection));
         offerLargeMetadata(owner);
 
-        GossipNode caller = start(node("caller", protection).seeds(address(owner)));
+        GossipNode caller = nodes.start(node("caller", protection).seeds(address(owner)));
 
         assertThat(caller.firstJoin(SOON).join()).isEmpty();
         assertThat(caller.catalog().instances("billing"))
@@ -57,7 +53,7 @@ class AttachmentsIT {
     @ParameterizedTest
     @EnumSource
     void aLookUpWithoutJoiningHasAllMetadata(Protection protection) {
-        GossipNode owner = start(node("billing", protection));
+        GossipNode owner = nodes.start(node("billing", protection));
         offerLargeMetadata(owner);
         new ProxiedInstances(owner.serf()).offer(List.of(instance("billing"))).join();
 
@@ -74,9 +70,9 @@ class AttachmentsIT {
 
     @Test
     void aNodeKeepsItsMetadataWhenItConnects() {
-        GossipNode caller = start(node("caller", Protection.NONE));
-        GossipNode owner =
-                start(node("billing", Protection.NONE).seeds(address(caller)).connected(false));
+        GossipNode caller = nodes.start(node("caller", Protection.NONE));
+        GossipNode owner = nodes.start(
+                node("billing", Protection.NONE).seeds(address(caller)).connected(false));
         offerLargeMetadata(owner);
 
         owner.connect();
@@ -87,8 +83,8 @@ class AttachmentsIT {
 
     @Test
     void anAgentOffersOnlyWhatItsCertificateCovers() {
-        GossipNode caller = start(node("caller", Protection.VERIFIED));
-        GossipNode lenient = start(node("agent", Protection.NONE)
+        GossipNode caller = nodes.start(node("caller", Protection.VERIFIED));
+        GossipNode lenient = nodes.start(node("agent", Protection.NONE)
                 .credentials(AUTHORITY
                         .issueFor(Authority.newKeys("EC", 256), "agent", "billing")
                         .credentials())
@@ -130,15 +126,5 @@ class AttachmentsIT {
             case QUIC ->
                 builder.credentials(AUTHORITY.issue(name).credentials()).quic(true);
         };
-    }
-
-    private GossipNode start(GossipBuilder builder) {
-        GossipNode node = builder.start();
-        open.add(node);
-        return node;
-    }
-
-    private static String address(GossipNode node) {
-        return "127.0.0.1:" + node.localAddress().getPort();
     }
 }

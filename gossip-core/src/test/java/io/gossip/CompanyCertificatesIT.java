@@ -1,5 +1,6 @@
 package io.gossip;
 
+import static io.gossip.Nodes.address;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -10,12 +11,10 @@ import io.gossip.testing.Authority;
 import io.gossip.wire.Bytes;
 import java.security.KeyPair;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -31,36 +30,33 @@ class CompanyCertificatesIT {
         "billing", "billing.shop", "billing.shop.svc", "billing.shop.svc.cluster.local"
     };
 
-    private final List<GossipNode> open = new ArrayList<>();
-
-    @AfterEach
-    void closeAll() {
-        open.forEach(GossipNode::shutdown);
-    }
+    @AutoClose
+    private final Nodes nodes = new Nodes();
 
     /** Without exchanges of state after the joins, so that only gossip and requests for chains spread the news. */
     @ParameterizedTest(name = "QUIC: {0}")
     @ValueSource(booleans = {false, true})
     void longKeysIntermediatesAndSpiffeIdentitiesLeaveRoomForAllTags(boolean quic) {
-        GossipNode shop = start(node("shop-1", ROOT.issue("shop")).quic(quic));
-        GossipNode web =
-                start(node("web-1", TEAM.issueFor(Authority.newKeys("EC", 256), "spiffe://example.com/ns/shop/sa/web"))
+        GossipNode shop = nodes.start(node("shop-1", ROOT.issue("shop")).quic(quic));
+        GossipNode web = nodes.start(
+                node("web-1", TEAM.issueFor(Authority.newKeys("EC", 256), "spiffe://example.com/ns/shop/sa/web"))
                         .quic(quic)
                         .tags(allTags("web", 1))
                         .seeds(address(shop)));
         await().atMost(SOON).until(() -> web.serf().members().size() == 2);
-        GossipNode billing = start(node("billing-7d9f8b6c5d-x2k4a-10.244.133.117-7946", TEAM.issueFor(RSA, KUBERNETES))
-                .quic(quic)
-                .tags(allTags("billing", 1))
-                .seeds(address(web)));
+        GossipNode billing =
+                nodes.start(node("billing-7d9f8b6c5d-x2k4a-10.244.133.117-7946", TEAM.issueFor(RSA, KUBERNETES))
+                        .quic(quic)
+                        .tags(allTags("billing", 1))
+                        .seeds(address(web)));
         await().atMost(SOON)
-                .untilAsserted(() -> assertThat(open)
+                .untilAsserted(() -> assertThat(nodes.all())
                         .allSatisfy(
                                 node -> assertThat(node.catalog().services()).containsExactly("billing", "web")));
 
         billing.serf().setTags(allTags("billing", 2)).join();
         await().atMost(SOON)
-                .untilAsserted(() -> assertThat(open)
+                .untilAsserted(() -> assertThat(nodes.all())
                         .allSatisfy(node -> assertThat(node.serf()
                                         .member(billing.serf().self().name())
                                         .orElseThrow()
@@ -70,7 +66,7 @@ class CompanyCertificatesIT {
 
     @Test
     void startNamesTheCertificateIfPacketsAreTooSmallForItsSignature() {
-        assertThatThrownBy(() -> start(node("billing-1", TEAM.issueFor(RSA, KUBERNETES))
+        assertThatThrownBy(() -> nodes.start(node("billing-1", TEAM.issueFor(RSA, KUBERNETES))
                         .tags(allTags("billing", 1))
                         .memberlist(settings -> settings.packetSize(1_000))))
                 .isInstanceOf(ConfigurationException.class)
@@ -97,15 +93,5 @@ class CompanyCertificatesIT {
                 .memberlist(settings -> settings.pushPullInterval(Duration.ZERO))
                 .credentials(identity.credentials())
                 .certifiedNames(CertifiedNames.VERIFIED);
-    }
-
-    private GossipNode start(GossipBuilder builder) {
-        GossipNode node = builder.start();
-        open.add(node);
-        return node;
-    }
-
-    private static String address(GossipNode node) {
-        return "127.0.0.1:" + node.localAddress().getPort();
     }
 }

@@ -1,5 +1,6 @@
 package io.gossip;
 
+import static io.gossip.Nodes.address;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -14,7 +15,6 @@ import java.security.KeyStore;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -27,7 +27,7 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocket;
 import javax.net.ssl.TrustManager;
 import org.bouncycastle.asn1.x509.KeyPurposeId;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -42,25 +42,22 @@ class OwnCertificateIT {
     private static final Issuer ROOT = Issuer.root("cluster", inHours(-100), inHours(1_000));
     private static final Issuer OTHER = Issuer.root("other", inHours(-100), inHours(1_000));
 
-    private final List<GossipNode> open = new ArrayList<>();
-    private final RecordedLog log = new RecordedLog();
+    @AutoClose
+    private final Nodes nodes = new Nodes();
 
-    @AfterEach
-    void closeAll() {
-        open.forEach(GossipNode::shutdown);
-        log.close();
-    }
+    @AutoClose
+    private final RecordedLog log = new RecordedLog();
 
     @ParameterizedTest
     @ValueSource(strings = {"a", "b"})
     void aliasChoosesTheKeyForTlsAndProofs(String alias) throws Exception {
         KeyStore store = valid(ROOT, "b").addTo(valid(ROOT, "a").addTo(Issuer.emptyStore(), "a"), "b");
-        GossipNode node = start(verified(alias)
+        GossipNode node = nodes.start(verified(alias)
                 .credentials(Credentials.of(store, alias, Issuer.PASSWORD, Issuer.trustStore(ROOT.certificate()))));
         assertThat(shownBy(node))
                 .isEqualTo(store.getCertificate(alias))
                 .isEqualTo(node.certificate().orElseThrow());
-        GossipNode other = start(verified("other")
+        GossipNode other = nodes.start(verified("other")
                 .credentials(valid(ROOT, "other").credentials())
                 .seeds(address(node)));
         await().atMost(SOON).until(() -> other.serf().member(alias).isPresent());
@@ -74,7 +71,7 @@ class OwnCertificateIT {
         valid(ROOT, "b").addTo(store, "b");
         valid(ROOT, "a").addTo(store, "a");
         KeyStore trusted = Issuer.trustStore(ROOT.certificate());
-        GossipNode node = start(local("n1").credentials(Credentials.of(store, Issuer.PASSWORD, trusted)));
+        GossipNode node = nodes.start(local("n1").credentials(Credentials.of(store, Issuer.PASSWORD, trusted)));
         assertThat(shownBy(node))
                 .isEqualTo(store.getCertificate("b"))
                 .isEqualTo(node.certificate().orElseThrow());
@@ -117,12 +114,13 @@ class OwnCertificateIT {
     void badRenewalIsReportedAndTheOldCertificateStaysInUse(String reason, Supplier<Credentials> bad) throws Exception {
         Credentials old = valid(ROOT, "web").credentials();
         AtomicReference<Supplier<Credentials>> current = new AtomicReference<>(() -> old);
-        GossipNode web = start(verified("web").credentials(() -> current.get().get()));
+        GossipNode web =
+                nodes.start(verified("web").credentials(() -> current.get().get()));
         current.set(bad);
 
         web.serf().setTags(Map.of("version", "2")).join();
         GossipNode other =
-                start(verified("other").credentials(valid(ROOT, "other").credentials()));
+                nodes.start(verified("other").credentials(valid(ROOT, "other").credentials()));
         assertThat(web.serf().join(List.of(address(other))).join().failures()).isEmpty();
         await().atMost(SOON)
                 .untilAsserted(() -> assertThat(other.serf().member("web"))
@@ -146,13 +144,13 @@ class OwnCertificateIT {
     @Test
     void warningsCoverTheAuthorities() {
         Issuer ending = ROOT.authority("department", inHours(-99), inHours(1));
-        assertThat(start(local("n1").credentials(valid(ending, "n1").credentials()))
+        assertThat(nodes.start(local("n1").credentials(valid(ending, "n1").credentials()))
                         .certificateWarnings())
                 .singleElement()
                 .asString()
                 .startsWith("The certificate of this node's authority CN=department expires at");
         Issuer oldRoot = Issuer.root("company", inHours(-99), inHours(1));
-        assertThat(start(local("n2").credentials(valid(oldRoot, "n2").credentials()))
+        assertThat(nodes.start(local("n2").credentials(valid(oldRoot, "n2").credentials()))
                         .certificateWarnings())
                 .singleElement()
                 .asString()
@@ -164,18 +162,18 @@ class OwnCertificateIT {
     void certificatesBeyondTheTrustedAuthorityDoNotCount() {
         Issuer trusted =
                 Issuer.root("former", inHours(-99), inHours(-1)).authority("cluster", inHours(-9), inHours(99));
-        assertThat(start(local("n1").credentials(valid(trusted, "n1").credentials(trusted.certificate())))
+        assertThat(nodes.start(local("n1").credentials(valid(trusted, "n1").credentials(trusted.certificate())))
                         .certificateWarnings())
                 .isEmpty();
     }
 
     @Test
     void startAndLookupWaitForACertificateThatIsAboutToBecomeValid() {
-        GossipNode seed = start(verified("seed")
+        GossipNode seed = nodes.start(verified("seed")
                 .tag("service", "seed")
                 .tag("port", "80")
                 .credentials(valid(ROOT, "seed").credentials()));
-        GossipNode early = start(verified("early").credentials(validInTwoSeconds("early")));
+        GossipNode early = nodes.start(verified("early").credentials(validInTwoSeconds("early")));
         assertThat(early.serf().join(List.of(address(seed))).join().failures()).isEmpty();
         assertThat(Gossip.builder()
                         .seeds(address(seed))
@@ -195,9 +193,9 @@ class OwnCertificateIT {
                         "is not valid before "
                                 + early.material.certificate().getNotBefore().toInstant(),
                         "the time of this machine");
-        GossipNode node = start(local("early").credentials(early));
+        GossipNode node = nodes.start(local("early").credentials(early));
         GossipNode member =
-                start(local("member").credentials(valid(ROOT, "member").credentials()));
+                nodes.start(local("member").credentials(valid(ROOT, "member").credentials()));
         assertThat(node.serf().join(List.of(address(member))).join().failures())
                 .singleElement()
                 .asString()
@@ -231,7 +229,7 @@ class OwnCertificateIT {
         GossipBuilder builder = local("n1")
                 .credentials(valid(ROOT, "n1").credentials())
                 .memberlist(settings -> settings.streamTimeout(Duration.ofMillis(500)));
-        GossipNode node = start(sharedKey ? builder.encryptionKey(new byte[32]) : builder);
+        GossipNode node = nodes.start(sharedKey ? builder.encryptionKey(new byte[32]) : builder);
         List<Socket> accepted = new CopyOnWriteArrayList<>();
         try (ServerSocket socket = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
             new Thread(() -> serve(socket, proxy, accepted)).start();
@@ -298,21 +296,11 @@ class OwnCertificateIT {
         return Instant.now().plus(Duration.ofHours(hours));
     }
 
-    private GossipNode start(GossipBuilder builder) {
-        GossipNode node = builder.start();
-        open.add(node);
-        return node;
-    }
-
     private static GossipBuilder verified(String name) {
         return local(name).certifiedNames(CertifiedNames.VERIFIED);
     }
 
     private static GossipBuilder local(String name) {
         return Gossip.builder().name(name).bind("127.0.0.1", 0);
-    }
-
-    private static String address(GossipNode node) {
-        return "127.0.0.1:" + node.localAddress().getPort();
     }
 }

@@ -10,10 +10,9 @@ import io.gossip.testing.Authority;
 import io.gossip.testing.UdpRelay;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -24,18 +23,14 @@ class TcpBesideQuicIT {
     private static final Duration SOON = Duration.ofSeconds(30);
     private static final Authority AUTHORITY = new Authority("cluster");
 
-    private final List<GossipNode> open = new ArrayList<>();
-
-    @AfterEach
-    void closeAll() {
-        open.forEach(GossipNode::shutdown);
-    }
+    @AutoClose
+    private final Nodes nodes = new Nodes();
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void seedThatMayBeAGoNodeGetsNoQuicPacket(boolean sharedKey) throws IOException {
-        GossipNode seed = start(quic("seed"));
-        GossipNode node = start(
+        GossipNode seed = nodes.start(quic("seed"));
+        GossipNode node = nodes.start(
                 sharedKey
                         ? quic("node").encryptionKey(Base64.getEncoder().encodeToString(new byte[32]))
                         : quic("node").verifyIncoming(false));
@@ -52,20 +47,15 @@ class TcpBesideQuicIT {
 
     @Test
     void probeLearnsThatTheHostRefusesConnections() {
-        GossipNode node = start(quic("node"));
-        GossipNode member = start(quic("member").seeds(node.advertisedAddress().toString()));
+        GossipNode node = nodes.start(quic("node"));
+        GossipNode member =
+                nodes.start(quic("member").seeds(node.advertisedAddress().toString()));
         await().atMost(SOON).until(() -> node.serf().member("member").isPresent());
 
         member.shutdown();
 
         await().atMost(SOON)
                 .until(() -> node.serf().member("member").orElseThrow().cause().reason() == Cause.Reason.REFUSED);
-    }
-
-    private GossipNode start(GossipBuilder builder) {
-        GossipNode node = builder.start();
-        open.add(node);
-        return node;
     }
 
     private static GossipBuilder quic(String name) {
