@@ -51,7 +51,7 @@ public enum Safety {
     /** Open probes. */
     S21("a node has one open probe at a time, beside those that failed calls and mass failures cause, and each ends"),
     /** Determinism. */
-    S22("the same seed gives the same run", "checked by the build, which runs each seed twice"),
+    S22("the same seed gives the same run", "checked by the build, which runs seeds twice"),
     /** Lamport clocks. */
     S23("Lamport clocks never go back, and are later than everything they have witnessed"),
     /** User events. */

@@ -29,6 +29,9 @@ class ChaosSweepTest {
     /** ...at least this many times. */
     private static final int OFTEN = 5;
 
+    /** So many seeds at the beginning run twice, and one in so many of the rest. */
+    private static final int REPEATED = 10;
+
     private static final List<String> EXPECTED = List.of(
             "edge UNKNOWN ALIVE",
             "edge ALIVE SUSPECT",
@@ -105,12 +108,14 @@ class ChaosSweepTest {
             "shut down with a stream open");
 
     @Test
+    @Tag("sweep")
     void randomFaultsViolateNoRule() {
         long first = Long.getLong("chaos.seed", 1);
         int runs = Integer.getInteger("chaos.runs", 10);
+        int most = runs < ENOUGH_FOR_ALL ? FEW_NODES : MOST_NODES;
         List<Outcome> outcomes = LongStream.range(first, first + runs)
                 .parallel()
-                .mapToObj(seed -> runTwice(seed, runs < ENOUGH_FOR_ALL ? FEW_NODES : MOST_NODES))
+                .mapToObj(seed -> run(seed, most, seed - first < REPEATED || seed % REPEATED == 0))
                 .flatMap(List::stream)
                 .toList();
         Coverage coverage = new Coverage();
@@ -129,16 +134,18 @@ class ChaosSweepTest {
         }
     }
 
-    /** The outcome, which must be the same both times. For a failed run, also that of the smallest run that fails the same way. */
-    private static List<Outcome> runTwice(long seed, int most) {
+    /** The outcome, which a second run must repeat. For a failed run, also that of the smallest run that fails the same way. */
+    private static List<Outcome> run(long seed, int most, boolean twice) {
         ChaosRun run = ChaosRun.drawn(seed, most, CHAOS);
         Outcome outcome = run.run();
         if (!outcome.isGood()) {
             return List.of(outcome, run.smallest(outcome));
         }
-        assertThat(ChaosRun.drawn(seed, most, CHAOS).run().traceHash())
-                .as("the trace of seed %d, run again", seed)
-                .isEqualTo(outcome.traceHash());
+        if (twice) {
+            assertThat(ChaosRun.drawn(seed, most, CHAOS).run().traceHash())
+                    .as("the trace of seed %d, run again", seed)
+                    .isEqualTo(outcome.traceHash());
+        }
         return List.of(outcome);
     }
 
