@@ -22,12 +22,6 @@ record Exchange(Server server, Connection connection, String line, Consumer<Requ
         connection.respond(500, server.name());
     }
 
-    /** Waits until the connection is closed. */
-    void hang() throws IOException {
-        read();
-        connection.readLine();
-    }
-
     /** Leaves the client no connection for its pool. */
     void answerAndDisconnect() throws IOException {
         read();

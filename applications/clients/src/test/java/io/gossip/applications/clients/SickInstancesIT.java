@@ -12,10 +12,12 @@ import java.time.Duration;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -35,11 +37,19 @@ class SickInstancesIT {
     @AutoClose
     private final Server sick = new Server("sick");
 
-    @AutoClose("shutdown")
     private final ExecutorService users = Executors.newCachedThreadPool();
+    private final CountDownLatch end = new CountDownLatch(1);
 
     private final HttpClient http =
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+
+    /** Calls that failed now would be retried at the healthy instance all at once, and count against it in the next test. */
+    @AfterEach
+    void answerOpenCalls() throws InterruptedException {
+        end.countDown();
+        users.shutdown();
+        assertThat(users.awaitTermination(1, TimeUnit.MINUTES)).isTrue();
+    }
 
     /** Spring Cloud reports calls by other code if it may retry them. The library below makes no difference. */
     static Stream<Arguments> callers() {
@@ -56,7 +66,10 @@ class SickInstancesIT {
     @ParameterizedTest(name = "{0}, {1}")
     @MethodSource("callers")
     void avoidsAnInstanceThatHangs(Api api, Retry retry) {
-        assertAvoided(api, retry, Exchange::hang);
+        assertAvoided(api, retry, exchange -> {
+            end.await();
+            exchange.answer();
+        });
     }
 
     @ParameterizedTest
