@@ -8,6 +8,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.SpringBootConfiguration;
@@ -109,6 +110,7 @@ final class Applications implements AutoCloseable {
                 "eureka.client.jersey.enabled=false", // only the server needs it
                 "eureka.client.registry-fetch-interval-seconds=1",
                 "eureka.client.initial-instance-info-replication-interval-seconds=0",
+                "eureka.instance.hostname=localhost",
                 "eureka.instance.instance-id=" + who));
         all.addAll(registry.properties);
         for (String property : further) {
@@ -135,7 +137,13 @@ final class Applications implements AutoCloseable {
 
     @Override
     public void close() {
-        started.forEach(ConfigurableApplicationContext::close);
+        // All at once, because each client of Eureka waits for three seconds.
+        started.remove(server);
+        started.stream()
+                .map(application -> CompletableFuture.runAsync(application::close, task -> new Thread(task).start()))
+                .toList()
+                .forEach(CompletableFuture::join);
+        server.close();
     }
 
     @SpringBootConfiguration

@@ -96,7 +96,7 @@ class GrpcIT {
 
     @Test
     void noCallFailsWhileAnInstanceStops() {
-        Server leaving = start("leaving", WebApplicationType.SERVLET);
+        Server leaving = start("leaving", WebApplicationType.SERVLET, DRAIN_DELAY);
         start("staying", WebApplicationType.SERVLET);
         await().untilAsserted(() -> assertThat(answering()).containsExactly("leaving", "staying"));
 
@@ -199,6 +199,10 @@ class GrpcIT {
     }
 
     private Server start(String instance, WebApplicationType type) {
+        return start(instance, type, Duration.ZERO);
+    }
+
+    private Server start(String instance, WebApplicationType type, Duration drainDelay) {
         Server server = new Server();
         server.context = new SpringApplicationBuilder(BillingApplication.class)
                 .web(type)
@@ -210,7 +214,7 @@ class GrpcIT {
                         "--spring.grpc.server.port=0",
                         "--gossip.bind-port=0",
                         "--gossip.seeds=" + seed(),
-                        "--gossip.registration.drain-delay=" + DRAIN_DELAY.toSeconds() + "s");
+                        "--gossip.registration.drain-delay=" + drainDelay.toSeconds() + "s");
         servers.add(server.context);
         return server;
     }

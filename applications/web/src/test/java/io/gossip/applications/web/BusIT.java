@@ -90,8 +90,8 @@ class BusIT {
         try (Cluster cluster = new Cluster()) {
             ConfigurableApplicationContext inventory = cluster.start(
                     Cluster.Inventory.class, WebApplicationType.SERVLET, "spring.application.name=inventory", KEY);
-            ConfigurableApplicationContext billing =
-                    cluster.start(BillingApplication.class, WebApplicationType.SERVLET, KEY);
+            ConfigurableApplicationContext billing = cluster.start(
+                    BillingApplication.class, WebApplicationType.SERVLET, KEY, "gossip.registration.drain-delay=1s");
             Cluster.awaitInventories(billing, 1);
             String origin = billing.getBean(ServiceMatcher.class).getBusId();
             // This listener runs after the node has left, like a request that is still in progress.
@@ -136,7 +136,6 @@ class BusIT {
                 KEY,
                 "spring.application.name=" + name,
                 "gossip.registration.service-name=inventory",
-                "gossip.registration.drain-delay=0s",
                 "spring.main.lazy-initialization=true",
                 "spring.config.import=file:" + directory.resolve("shared.properties"));
     }

@@ -92,6 +92,7 @@ final class Cluster implements AutoCloseable {
         ConfigurableApplicationContext context = new SpringApplicationBuilder(application)
                 .main(application)
                 .web(type)
+                .properties("gossip.registration.drain-delay=0s")
                 .run(all.stream().map(property -> "--" + property).toArray(String[]::new));
         applications.push(context);
         return context;
