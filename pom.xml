@@ -75,8 +75,9 @@
         <!-- The classifier of QUIC's native library in tests and benchmarks; profiles set it for other platforms. -->
         <quic.platform>linux-x86_64</quic.platform>
 
-        <!-- Tests with this tag only run with -Pall-tests. -->
+        <!-- Tests with this tag only run with -Pall-tests. -Dexcluded.its=none adds only the slow integration tests. -->
         <excluded.tests>slow</excluded.tests>
+        <excluded.its>${excluded.tests}</excluded.its>
 
         <!-- How many classes of unit tests, and of integration tests, run at once. -->
         <test.forks>1</test.forks>
@@ -265,7 +266,7 @@
                         <includes>
                             <include>**/*IT.java</include>
                         </includes>
-                        <excludedGroups>${excluded.tests}</excludedGroups>
+                        <excludedGroups>${excluded.its}</excludedGroups>
                         <argLine>-XX:+EnableDynamicAgentLoading ${test.jvm.args} ${test.jvm.speed} -Dgossip.test.fork=${surefire.forkNumber}</argLine>
                         <!-- The classes, not the jar: a repackaged application's jar cannot be put on a class path. -->
                         <classesDirectory>${project.build.outputDirectory}</classesDirectory>

@@ -3,7 +3,7 @@
     Applications as users have them, built from the installed packages: `mvn install -DskipTests`, then `mvn -f applications verify`,
     with `-pl web` for a single one. Each has a class path of its own, which is why these tests are not in the modules they test.
 
-    CI runs all of them as root, and `web` on the older line of Spring Boot as well (-Pspring-boot-4.1). It fails if a test is skipped:
+    CI runs all of them as root, and `clients` and `web` on the older line of Spring Boot as well (-Pspring-boot-4.1). It fails if a test is skipped:
     a test may skip itself only where a developer's machine lacks what it needs, and names what that is. Tests are named *IT, take free
     ports, and put whatever needs other addresses than loopback into network namespaces of their own.
 -->
