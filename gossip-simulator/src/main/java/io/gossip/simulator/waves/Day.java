@@ -32,10 +32,15 @@ final class Day {
         this.heapAtStart = heap.getAsLong();
     }
 
-    /** The heap that this JVM uses after a garbage collection. */
+    /** The heap that this JVM uses. The serial collector leaves some garbage in place, except in every fourth collection. */
     static long usedHeap() {
-        System.gc();
-        return Runtime.getRuntime().totalMemory() - Runtime.getRuntime().freeMemory();
+        Runtime runtime = Runtime.getRuntime();
+        long least = Long.MAX_VALUE;
+        for (int i = 0; i < 4; i++) {
+            System.gc();
+            least = Math.min(least, runtime.totalMemory() - runtime.freeMemory());
+        }
+        return least;
     }
 
     /** Runs so many deployments of a fifth of the members. */
