@@ -36,7 +36,8 @@ final class Shortcut {
     private long paidUntil;
 
     /** Sends nothing while {@code keyIsNew}: all members that lack the key of a packet would ask this node for it at once. */
-    Shortcut(MemberlistConfig config, EventLoop loop, MemberTable table, PacketSender sender, BooleanSupplier keyIsNew) {
+    Shortcut(
+            MemberlistConfig config, EventLoop loop, MemberTable table, PacketSender sender, BooleanSupplier keyIsNew) {
         this.config = config;
         this.loop = loop;
         this.table = table;
@@ -60,7 +61,10 @@ final class Shortcut {
         long now = loop.nanoTime();
         long cost = table.memberCount() * NANOS_PER_RECEIVER;
         long debt = Math.max(0, paidUntil - now) + cost;
-        if (!config.has(Refinement.EAGER_GOSSIP) || table.memberCount() <= SMALL_CLUSTER || debt > burst * cost || keyIsNew.getAsBoolean()) {
+        if (!config.has(Refinement.EAGER_GOSSIP)
+                || table.memberCount() <= SMALL_CLUSTER
+                || debt > burst * cost
+                || keyIsNew.getAsBoolean()) {
             return;
         }
         paidUntil = now + debt;

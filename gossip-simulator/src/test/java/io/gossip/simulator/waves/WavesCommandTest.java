@@ -16,12 +16,11 @@ class WavesCommandTest {
 
     @Test
     void tableHasARowForEachSizeAndEndsWithTheCommand() {
-        assertThat(execute("waves deployment -n 5,6 -s 1")).isZero();
+        assertThat(execute("waves -n 5,6 -s 1")).isZero();
         assertThat(out.toString())
-                .containsPattern("^members +old has left +new is offered +sent in deployment")
+                .containsPattern("^members +old has left +new is offered +sent in deployment +silent is avoided")
                 .containsPattern("(?m)^ +5 +0\\.001 / 0\\.001 .* KB\\R +6 .* KB$")
-                .containsPattern(
-                        "repeat with     java -jar gossip-simulator.jar waves deployment --nodes 5,6 --seed 1\\R$");
+                .containsPattern("repeat with     java -jar gossip-simulator.jar waves --nodes 5,6 --seed 1\\R$");
     }
 
     @Test

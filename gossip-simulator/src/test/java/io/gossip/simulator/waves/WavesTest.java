@@ -3,7 +3,9 @@ package io.gossip.simulator.waves;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.simulator.Life;
+import io.gossip.simulator.faults.Freeze;
 import io.gossip.simulator.faults.Loss;
+import io.gossip.simulator.faults.Targets;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Tag;
@@ -17,6 +19,24 @@ class WavesTest {
         Waves.deploy(new Cluster(1, 0.01).formed(150), row);
 
         assertThat(row.misses).isEmpty();
+    }
+
+    @Test
+    void callersAvoidALostZoneInTime() {
+        Row row = new Row(100);
+        Waves.loseZone(new Cluster(1, 0).formed(100), row);
+
+        assertThat(row.misses).isEmpty();
+    }
+
+    @Test
+    void aLostZoneThatCallersLearnOfLateMissesItsDeadline() {
+        Cluster cluster = new Cluster(1, 0).formed(10);
+        cluster.simulation.inject(new Freeze(new Targets.Share(1)), Duration.ofSeconds(5));
+        Row row = new Row(10);
+        Waves.loseZone(cluster, row);
+
+        assertThat(row.misses).singleElement().asString().endsWith("but the deadline is 4 s");
     }
 
     @Test
