@@ -262,6 +262,9 @@ final class SickInstances {
             failedRun.end();
             strainedRun.end();
             version.incrementAndGet();
+            if (!called.containsValue(instance)) { // another thread has just forgotten it
+                release(instance, now);
+            }
         } else {
             sick.decrementAndGet();
         }

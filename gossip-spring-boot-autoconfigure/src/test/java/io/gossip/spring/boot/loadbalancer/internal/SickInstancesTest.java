@@ -10,6 +10,7 @@ import io.gossip.spring.boot.loadbalancer.internal.Traffic.Call;
 import io.gossip.spring.boot.loadbalancer.internal.Traffic.Instance;
 import io.gossip.spring.boot.loadbalancer.internal.Traffic.Kind;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Named;
@@ -349,6 +350,38 @@ class SickInstancesTest {
         traffic.regular = false;
         traffic.kinds = call -> new Kind(0.02 * traffic.random.nextExponential(), false);
         return traffic.callers(callers, 180.0 * traffic.instances.size());
+    }
+
+    /** The source of random numbers stands for another thread, because it is called while an instance is judged. */
+    @Test
+    void anInstanceThatIsForgottenWhileItIsJudgedDoesNotCountAsSick() {
+        Address healthy = new Address("healthy", 80);
+        Address gone = new Address("gone", 80);
+        Address failing = new Address("failing", 80);
+        AtomicReference<Runnable> otherThread = new AtomicReference<>(() -> {});
+        SickInstances sick = new SickInstances(
+                () -> {
+                    otherThread.getAndSet(() -> {}).run();
+                    return 0.5;
+                },
+                0);
+        sick.listed(2, 0);
+        call(sick, healthy, Outcome.ANSWERED, 20);
+        call(sick, gone, Outcome.FAILED, 1);
+        otherThread.set(() -> sick.forget(gone, 0));
+        sick.admits(gone, 0, true, true, 0);
+
+        sick.startJudging();
+        call(sick, failing, Outcome.FAILED, 10);
+
+        assertThat(sick.all()).containsOnlyKeys(failing);
+    }
+
+    private static void call(SickInstances sick, Address address, Outcome outcome, int times) {
+        for (int call = 1; call <= times; call++) {
+            sick.started(address, call, 0);
+            sick.ended(address, call, outcome, 0);
+        }
     }
 
     private static void failsIf(Traffic traffic, int period) {
