@@ -35,6 +35,7 @@ final class Corrections {
     private final PacketSender sender;
     private final Proofs proofs;
     private @Nullable MemberEntry wronged;
+    private long accusedAt;
     private boolean told;
     private boolean returnerTold;
 
@@ -56,19 +57,23 @@ final class Corrections {
     /** Called when a packet says that a node is suspect or dead. */
     void accused(InetSocketAddress source, String node, long incarnation, String accuser) {
         MemberEntry entry = table.get(node);
-        if (entry == null || entry.secret || entry.state() != NodeState.ALIVE || incarnation >= entry.incarnation) {
+        if (entry == null || entry.secret || entry.state() != NodeState.ALIVE) {
             return;
         }
-        if (node.equals(selfName)) {
+        boolean aboutSelf = node.equals(selfName);
+        boolean refuted = incarnation < entry.incarnation;
+        if (aboutSelf && refuted) {
             tell(accuser, source, entry);
-        } else if (wronged == null) {
+        }
+        if (wronged == null && (aboutSelf || refuted)) { // this node is about to refute
             wronged = entry;
+            accusedAt = incarnation;
         }
     }
 
     /** Called when a packet pings this node; after an accusation, the ping asks for a second opinion. */
     void pinged(Ping ping, InetSocketAddress replyTo) {
-        if (wronged != null) {
+        if (wronged != null && accusedAt < wronged.incarnation) {
             tell(ping.sourceNode(), replyTo, wronged);
         }
     }

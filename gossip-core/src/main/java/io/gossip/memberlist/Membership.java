@@ -405,7 +405,6 @@ final class Membership {
                 Printable.of(notice.from()));
         // Without a name, so that it does not replace other queued updates about this node.
         broadcasts.add(null, notice, Membership::doNothing);
-        shortcut.accused(notice);
         application.refused(entry.snapshot());
     }
 
@@ -457,9 +456,6 @@ final class Membership {
         entry.incarnation = message.incarnation();
         entry.reportedBy(reporter);
         table.changeState(entry, NodeState.SUSPECT, loop.nanoTime());
-        if (!reporter.isEmpty()) {
-            shortcut.accused(message);
-        }
         application.suspected(entry.snapshot());
         entry.suspicion(suspicionOf(entry, message.from(), expected));
         log.debug("'{}' suspected by '{}'", Printable.of(message.node()), Printable.of(message.from()));

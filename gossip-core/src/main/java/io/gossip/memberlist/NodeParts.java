@@ -91,6 +91,7 @@ final class NodeParts implements Transport.Handler {
                 new Proofs(config, environment.identities(), codec, table, chains, sender, plausibility, warnings);
         this.ownMeta = new OwnMeta(config, address, application, sender, proofs);
         this.pendingAcks = new PendingAcks(environment.nonces());
+        Shortcut shortcut = new Shortcut(config, loop, table, sender, this::keyIsNew);
         this.membership = new Membership(
                 config,
                 loop,
@@ -101,7 +102,7 @@ final class NodeParts implements Transport.Handler {
                 health,
                 plausibility,
                 new SecondOpinion(config, table, pendingAcks, sender),
-                new Shortcut(config, loop, table, sender, this::keyIsNew),
+                shortcut,
                 new Claims(config, loop, table, sender),
                 warnings,
                 metrics,
@@ -127,6 +128,7 @@ final class NodeParts implements Transport.Handler {
                 health,
                 pendingAcks,
                 sender,
+                shortcut,
                 streamClient,
                 Probe.newLimiter(loop),
                 warnings,

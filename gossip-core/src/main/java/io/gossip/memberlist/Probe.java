@@ -64,6 +64,7 @@ final class Probe implements PendingAcks.Listener, Transport.SendListener {
             LocalHealth health,
             PendingAcks pendingAcks,
             PacketSender sender,
+            Shortcut shortcut,
             StreamClient streams,
             LogLimiter limiter,
             Warnings warnings,
@@ -265,9 +266,19 @@ final class Probe implements PendingAcks.Listener, Transport.SendListener {
     private void tcpPingEnded(Pinged reply) {
         answeredOverTcp = reply == Pinged.ANSWERED;
         if (reply == Pinged.REFUSED && !finished && tools.config().has(Refinement.REFUSAL)) {
-            tools.membership()
-                    .suspect(
-                            new Suspect(incarnation, target.name, tools.config().name(), true));
+            accuse(true);
+        }
+    }
+
+    /** An urgent probe takes no shortcut, because all callers of the member may be making one at this moment. */
+    private void accuse(boolean refused) {
+        boolean news = target.state() == NodeState.ALIVE
+                && target.incarnation == incarnation
+                && !(refused && target.refusedIncarnation == incarnation);
+        Suspect accusation = new Suspect(incarnation, target.name, tools.config().name(), refused);
+        tools.membership().suspect(accusation);
+        if (news && !urgent) {
+            tools.shortcut().accused(accusation);
         }
     }
 
@@ -317,8 +328,7 @@ final class Probe implements PendingAcks.Listener, Transport.SendListener {
         log.debug("'{}' did not answer a probe", Printable.of(target.name));
         // Helpers that do not even send a nack indicate a problem of this node.
         int missing = expectedNacks > 0 ? Math.max(0, expectedNacks - nacks) : 1;
-        tools.membership()
-                .suspect(new Suspect(incarnation, target.name, tools.config().name()));
+        accuse(false);
         tools.health().adjust(missing);
     }
 

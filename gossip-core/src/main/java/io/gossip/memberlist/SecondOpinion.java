@@ -12,9 +12,10 @@ import java.util.List;
  * <p>The request is a packet with the suspicion followed by a ping, which is not used otherwise. A node that knows
  * better sends a correction in addition to its ack ({@link Corrections}); for a Go node it is an update and a ping.
  *
- * <p>Only the node that raised the suspicion asks the suspect itself, which may have been cut off for a moment and not
- * know that it is accused. All others ask a random member: otherwise they would all contact an overloaded member at the
- * same time.
+ * <p>The node that raised the suspicion asks the suspect itself, which may have been cut off for a moment and not know
+ * that it is accused. All others ask a random member: otherwise they would all contact an overloaded member at the same
+ * time. If they suspect several members, they ask the suspect as well, because a partition may just have ended, and no
+ * member on their side knows better.
  *
  * <p>The question is asked one probe timeout before the suspicion ends. A push/pull would answer it too, but would cost
  * a cluster of 1,000 members 80 MB for each death.
@@ -50,13 +51,16 @@ final class SecondOpinion {
         if (self == null || !config.has(Refinement.SECOND_OPINION)) {
             return;
         }
-        MemberEntry asked = accuser.equals(self.name)
-                ? suspect
-                : table
-                        .select(1, entry -> entry != self && entry != suspect && entry.state() == NodeState.ALIVE)
-                        .stream()
-                        .findFirst()
-                        .orElse(suspect);
+        List<MemberEntry> others = accuser.equals(self.name)
+                ? List.of()
+                : table.select(1, entry -> entry != self && entry != suspect && entry.state() == NodeState.ALIVE);
+        others.forEach(other -> send(other, suspect, accuser));
+        if (others.isEmpty() || table.count(NodeState.SUSPECT) > 1) {
+            send(suspect, suspect, accuser);
+        }
+    }
+
+    private void send(MemberEntry asked, MemberEntry suspect, String accuser) {
         Suspect suspicion = new Suspect(suspect.incarnation, suspect.name, accuser);
         Ping ping = new Ping(pendingAcks.newNumber(), asked.name, null, config.name());
         sender.sendAlone(

@@ -46,11 +46,9 @@ final class Shortcut {
         this.paidUntil = loop.nanoTime();
     }
 
-    /** Called when a suspicion or refusal is news for this node. */
+    /** Called when a probe has found what this node had not heard of. */
     void accused(Suspect accusation) {
-        if (accusation.from().equals(config.name())) {
-            send(accusation, BURST);
-        }
+        send(accusation, BURST);
     }
 
     void refuted(Alive refutation) {

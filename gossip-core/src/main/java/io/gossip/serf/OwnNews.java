@@ -17,8 +17,6 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The messages are those that are gossiped as well, so a lost packet costs time and nothing else. Members confirm a leave, because this
  * node should serve them until they know.
- *
- * <p>A node with a certificate only gossips its announcement, or all members would ask it for its chain at once.
  */
 final class OwnNews {
 

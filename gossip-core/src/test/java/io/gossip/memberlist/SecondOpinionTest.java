@@ -8,7 +8,11 @@ import io.gossip.wire.FramingConfig;
 import io.gossip.wire.Message.Ping;
 import io.gossip.wire.Message.Suspect;
 import io.gossip.wire.NodeState;
+import java.time.Duration;
+import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** With two to four members and the settings of the LAN, a suspicion lasts 4 s and an answer may take 500 ms. */
 class SecondOpinionTest {
@@ -51,9 +55,8 @@ class SecondOpinionTest {
         assertThat(rig.state("b")).isEqualTo(NodeState.DEAD);
     }
 
-    /** It would be no help, and a member that is suspected itself would be asked by all others at once. */
     @Test
-    void memberThatIsSuspectedTooIsNotAsked() {
+    void eachOfSeveralSuspectsIsAskedOnlyAboutItself() {
         Peer c = rig.peer("c");
         Peer d = rig.peer("d");
         rig.membership.suspect(suspect("c", 1, "d"));
@@ -61,7 +64,8 @@ class SecondOpinionTest {
         rig.membership.suspect(suspect("b", 1, "d"));
         rig.forget();
         rig.advanceMillis(4500);
-        assertThat(c.heard(Ping.class)).isEmpty();
+        assertThat(c.heard(Ping.class)).extracting(Ping::node).containsExactly("c");
+        assertThat(b.heard(Ping.class)).extracting(Ping::node).containsExactly("b");
         assertThat(d.heard(Ping.class)).extracting(Ping::node).containsExactly("d", "d");
     }
 
@@ -82,6 +86,23 @@ class SecondOpinionTest {
         rig.advanceMillis(3500);
         assertThat(b.heard(Ping.class)).extracting(Ping::node).containsExactly("b");
         assertThat(c.heard(Ping.class)).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aSuspectAnswersAnyMemberThatAsksIt(boolean hasRefutedBefore) {
+        Rig suspect = new Rig(settings -> settings.gossipInterval(Duration.ZERO));
+        Peer asking = suspect.peer("c");
+        if (hasRefutedBefore) {
+            suspect.membership.suspect(suspect("a", 1, "d"));
+            suspect.forget();
+        }
+        asking.tells(suspect("a", 1, "d"), new Ping(7, "a", null, "c"));
+        suspect.advanceMillis(1);
+        assertThat(asking.heard)
+                .extracting(Peer.Heard::wholePacket)
+                .contains(List.of(suspect.membership.ownAnnouncement()));
+        assertThat(suspect.incarnation("a")).isEqualTo(2);
     }
 
     @Test

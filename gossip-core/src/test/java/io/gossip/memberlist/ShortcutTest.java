@@ -3,6 +3,7 @@ package io.gossip.memberlist;
 import static io.gossip.memberlist.Say.suspect;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gossip.wire.Message;
 import io.gossip.wire.Message.Alive;
 import io.gossip.wire.Message.Suspect;
 import io.gossip.wire.NodeState;
@@ -17,34 +18,46 @@ class ShortcutTest {
     private Rig rig = new Rig(settings -> settings.gossipInterval(Duration.ZERO));
 
     @Test
-    void ownSuspicionsAndRefusalsReachEveryLiveMember() {
+    void whatAProbeFindsReachesEveryLiveMember() {
         List<Peer> peers = peers(20);
-        Suspect refusal = new Suspect(1, "c", "a", true);
-        rig.membership.suspect(suspect("b", 1, "a"));
-        rig.membership.suspect(refusal);
-        rig.advanceMillis(1);
-        assertThat(peers.get(0).heard)
-                .as("the suspect's address may belong to another cluster")
-                .isEmpty();
-        assertThat(peers.subList(1, 20))
-                .allSatisfy(
-                        peer -> assertThat(peer.heard(Suspect.class)).containsExactly(suspect("b", 1, "a"), refusal));
+        rig.membership.alive(Say.alive("z", 1)); // its host refuses connections
+        rig.forget();
+        probe("z", false);
+        assertThat(peers)
+                .allSatisfy(peer -> assertThat(sentAlone(peer))
+                        .containsExactly(new Suspect(1, "z", "a", true), suspect("z", 1, "a")));
     }
 
     @Test
-    void hearsayIsOnlyGossiped() {
+    void aProbeAfterAFailedCallTakesNoShortcut() {
+        List<Peer> peers = peers(20);
+        probe("b", true);
+        assertThat(rig.state("b")).isEqualTo(NodeState.SUSPECT);
+        assertThat(peers).allMatch(peer -> sentAlone(peer).isEmpty());
+    }
+
+    @Test
+    void aConfirmationIsOnlyGossiped() {
         List<Peer> peers = peers(20);
         rig.membership.suspect(suspect("b", 1, "c"));
-        rig.membership.suspect(new Suspect(1, "d", "c", true));
-        rig.membership.merge(List.of(Say.known("e", 1, NodeState.DEAD)), () -> {});
+        probe("b", false);
+        assertThat(peers).allMatch(peer -> sentAlone(peer).isEmpty());
+    }
+
+    /** Their addresses may belong to another cluster by now. */
+    @Test
+    void suspectsAreSentNothing() {
+        Peer suspect = peers(20).get(0);
+        rig.membership.suspect(suspect("b", 1, "c"));
+        rig.membership.suspect(suspect("a", 1, "c"));
         rig.advanceMillis(1);
-        assertThat(peers).allMatch(peer -> peer.heard(Suspect.class).isEmpty());
+        assertThat(suspect.heard).isEmpty();
     }
 
     @Test
     void aRefutationReachesEveryLiveMemberEvenAfterManySuspicions() {
         List<Peer> peers = peers(20);
-        peers.subList(0, 10).forEach(peer -> rig.membership.suspect(suspect(peer.name, 1, "a")));
+        peers.subList(0, 10).forEach(peer -> rig.probeTools.shortcut().accused(suspect(peer.name, 1, "a")));
         rig.membership.suspect(suspect("a", 1, "b"));
         rig.advanceMillis(1);
         assertThat(peers.subList(10, 20)).allSatisfy(peer -> {
@@ -83,9 +96,20 @@ class ShortcutTest {
     }
 
     private void assertOnlyGossips(List<Peer> peers) {
-        rig.membership.suspect(suspect("b", 1, "a"));
-        rig.advanceMillis(1);
-        assertThat(peers).allMatch(peer -> peer.heard.isEmpty());
+        probe("b", false);
+        assertThat(peers).allMatch(peer -> sentAlone(peer).isEmpty());
+    }
+
+    private void probe(String name, boolean urgent) {
+        new Probe(rig.probeTools, rig.entry(name), Duration.ofSeconds(1).toNanos(), urgent, ended -> {}).start();
+        rig.advanceMillis(1001);
+    }
+
+    private static List<Message> sentAlone(Peer to) {
+        return to.heard.stream()
+                .filter(heard -> heard.message() instanceof Suspect && heard.wholePacket().size() == 1)
+                .map(Peer.Heard::message)
+                .toList();
     }
 
     private List<Peer> peers(int count) {

@@ -22,6 +22,8 @@ final class DirectMessages {
 
     private record Told(InetSocketAddress receiver, Message news) {}
 
+    private record Question(String suspect, boolean toSuspect) {}
+
     private static final long ROUNDING = 1_000_000;
     private static final int SMALL_CLUSTER = 16;
 
@@ -33,8 +35,8 @@ final class DirectMessages {
 
     private final Set<Mail> objectedTo = new HashSet<>();
 
-    /** When the suspicion ends about which the process asked last, by suspect. */
-    private final Map<String, Long> asked = new HashMap<>();
+    /** When the suspicion ends about which the process asked last. */
+    private final Map<Question, Long> asked = new HashMap<>();
 
     /** The last death after which the process told another node with the same name, by name. */
     private final Map<String, Belief> succeeded = new HashMap<>();
@@ -59,8 +61,8 @@ final class DirectMessages {
         if (messages.size() == 2 && first instanceof Ping ping) {
             // Lifeguard's buddy system: each ping to a suspect carries the suspicion.
             return message instanceof Suspect suspicion && ping.node().equals(suspicion.node());
-        } else if (messages.size() == 2 && first instanceof Suspect question && messages.get(1) instanceof Ping) {
-            return mail.isLate() || isLastQuestion(question);
+        } else if (messages.size() == 2 && first instanceof Suspect question && messages.get(1) instanceof Ping ping) {
+            return mail.isLate() || isLastQuestion(question, ping.node().equals(question.node()));
         } else if (messages.size() == 1 && first instanceof Alive answer) {
             return mail.isLate()
                     || isCorrection(mail, answer)
@@ -102,14 +104,14 @@ final class DirectMessages {
                 .count();
     }
 
-    /** Before it declares a suspect dead, a process asks another node once, when there is just enough time for an answer. */
-    private boolean isLastQuestion(Suspect question) {
+    /** Before it declares a suspect dead, a process asks it and another node at most once, when there is just enough time for an answer. */
+    private boolean isLastQuestion(Suspect question, boolean toSuspect) {
         long notice = witness.life().config().probing().timeout().toNanos() + ROUNDING;
         for (RunningSuspicion suspicion : witness.life().node().inspect().suspicions()) {
             if (suspicion.node().equals(question.node())) {
                 Long end = suspicion.startedAtNanos() + suspicion.timeoutNanos();
                 return witness.now() >= end - notice
-                        && !end.equals(asked.put(question.node(), end))
+                        && !end.equals(asked.put(new Question(question.node(), toSuspect), end))
                         && counted("asked before declaring a member dead");
             }
         }
@@ -127,7 +129,7 @@ final class DirectMessages {
         }
         boolean own = answer.node().equals(witness.name());
         for (Mail read : witness.received()) {
-            if (read.packet().from().equals(mail.packet().to()) && (own ? accuses(read, answer) : asks(read, answer))) {
+            if (read.packet().from().equals(mail.packet().to()) && ((own && accuses(read, answer)) || asks(read, answer))) {
                 counted(own ? "refutation sent to the accuser" : "correction sent");
                 return corrected.add(read);
             }
