@@ -275,7 +275,8 @@ final class Probe implements PendingAcks.Listener, Transport.SendListener {
         boolean news = target.state() == NodeState.ALIVE
                 && target.incarnation == incarnation
                 && !(refused && target.refusedIncarnation == incarnation);
-        Suspect accusation = new Suspect(incarnation, target.name, tools.config().name(), refused);
+        Suspect accusation =
+                new Suspect(incarnation, target.name, tools.config().name(), refused);
         tools.membership().suspect(accusation);
         if (news && !urgent) {
             tools.shortcut().accused(accusation);

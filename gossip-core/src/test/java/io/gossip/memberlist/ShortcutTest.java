@@ -107,7 +107,8 @@ class ShortcutTest {
 
     private static List<Message> sentAlone(Peer to) {
         return to.heard.stream()
-                .filter(heard -> heard.message() instanceof Suspect && heard.wholePacket().size() == 1)
+                .filter(heard -> heard.message() instanceof Suspect
+                        && heard.wholePacket().size() == 1)
                 .map(Peer.Heard::message)
                 .toList();
     }

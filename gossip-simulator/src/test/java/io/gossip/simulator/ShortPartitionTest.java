@@ -16,12 +16,14 @@ class ShortPartitionTest {
 
     @Test
     void noMemberIsDeclaredDeadIfAThirdOfThirtyIsCutOffForSixSeconds() {
-        assertThat(LongStream.rangeClosed(1, 20)).allSatisfy(seed -> assertThat(deaths(seed)).isEmpty());
+        assertThat(LongStream.rangeClosed(1, 20))
+                .allSatisfy(seed -> assertThat(deaths(seed)).isEmpty());
     }
 
     private static List<String> deaths(long seed) {
         Simulation simulation = Simulation.fast(new Chance(seed), MemberlistConfig::lan);
-        List<InetSocketAddress> all = simulation.formed(30).stream().map(Host::address).toList();
+        List<InetSocketAddress> all =
+                simulation.formed(30).stream().map(Host::address).toList();
         List<String> deaths = new ArrayList<>();
         simulation.listen(new SimulationListener() {
             @Override

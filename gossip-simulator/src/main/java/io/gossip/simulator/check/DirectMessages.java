@@ -129,7 +129,8 @@ final class DirectMessages {
         }
         boolean own = answer.node().equals(witness.name());
         for (Mail read : witness.received()) {
-            if (read.packet().from().equals(mail.packet().to()) && ((own && accuses(read, answer)) || asks(read, answer))) {
+            if (read.packet().from().equals(mail.packet().to())
+                    && ((own && accuses(read, answer)) || asks(read, answer))) {
                 counted(own ? "refutation sent to the accuser" : "correction sent");
                 return corrected.add(read);
             }
