@@ -11,9 +11,6 @@ final class Day {
 
     private static final double MOST_GROWTH = 1.5;
 
-    /** Until nodes have removed the members that left. */
-    private static final Duration NIGHT = Duration.ofMinutes(7);
-
     /** What a node of a quiet cluster keeps and sends. */
     private record Footprint(int listed, double heapKb, double stateKb, double bytesPerSecond) {}
 
@@ -53,7 +50,8 @@ final class Day {
             Waves.deploy(cluster, new Row(members));
             cluster.settle();
         }
-        simulation.advance(NIGHT);
+        // Members that left stay for two state exchanges, which their number delays, and until a round of probes ends.
+        simulation.advance(twoExchanges().multipliedBy(2).plusSeconds(members));
         Footprint last = footprint();
 
         Row row = new Row(members);
@@ -67,8 +65,12 @@ final class Day {
         return row;
     }
 
+    private Duration twoExchanges() {
+        return new Budget(simulation.running().get(0).config(), members).exchange();
+    }
+
     private Footprint footprint() {
-        Duration exchanges = new Budget(simulation.running().get(0).config(), members).exchange();
+        Duration exchanges = twoExchanges();
         Traffic traffic = cluster.count(exchanges);
         simulation.advance(exchanges);
         int listed = simulation.running().stream()
