@@ -101,7 +101,7 @@ final class NodeParts implements Transport.Handler {
                 application,
                 health,
                 plausibility,
-                new SecondOpinion(config, table, pendingAcks, sender),
+                new SecondOpinion(config, table, health, pendingAcks, sender),
                 shortcut,
                 new Claims(config, loop, table, sender),
                 warnings,

@@ -40,7 +40,7 @@ class AdmissionTest {
                     rig.metrics),
             rig.health,
             new Plausibility(rig.config.admission(), rig.table, rig.badInput),
-            new SecondOpinion(rig.config, rig.table, rig.pendingAcks, rig.sender),
+            new SecondOpinion(rig.config, rig.table, rig.health, rig.pendingAcks, rig.sender),
             new Shortcut(rig.config, rig.loop, rig.table, rig.sender, () -> false),
             new Claims(rig.config, rig.loop, rig.table, rig.sender),
             rig.warnings,

@@ -56,7 +56,19 @@ class SecondOpinionTest {
     }
 
     @Test
-    void eachOfSeveralSuspectsIsAskedOnlyAboutItself() {
+    void aNodeThatDoubtsItsHealthAsksTheSuspectAsWell() {
+        Peer c = rig.peer("c");
+        rig.health.adjust(1);
+        rig.membership.suspect(suspect("b", 1, "d"));
+        rig.forget();
+        rig.advanceMillis(3500);
+        assertThat(b.heard(Ping.class)).extracting(Ping::node).containsExactly("b");
+        assertThat(c.heard(Ping.class)).extracting(Ping::node).containsExactly("c");
+    }
+
+    /** It would be no help, and a member that is suspected itself would be asked by all others at once. */
+    @Test
+    void memberThatIsSuspectedTooIsNotAsked() {
         Peer c = rig.peer("c");
         Peer d = rig.peer("d");
         rig.membership.suspect(suspect("c", 1, "d"));
@@ -64,8 +76,7 @@ class SecondOpinionTest {
         rig.membership.suspect(suspect("b", 1, "d"));
         rig.forget();
         rig.advanceMillis(4500);
-        assertThat(c.heard(Ping.class)).extracting(Ping::node).containsExactly("c");
-        assertThat(b.heard(Ping.class)).extracting(Ping::node).containsExactly("b");
+        assertThat(c.heard(Ping.class)).isEmpty();
         assertThat(d.heard(Ping.class)).extracting(Ping::node).containsExactly("d", "d");
     }
 
