@@ -15,11 +15,13 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Verified names with certificates as companies issue them, on real sockets. */
+@Tag("slow")
 class CompanyCertificatesIT {
 
     private static final Duration SOON = Duration.ofSeconds(20);

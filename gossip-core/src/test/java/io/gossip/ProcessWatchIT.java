@@ -33,12 +33,14 @@ import java.util.SplittableRandom;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Callers and their members on real sockets. Callers do not probe, so that only the watch can notice anything. */
+@Tag("slow")
 class ProcessWatchIT {
 
     private static final Duration SOON = Duration.ofSeconds(60);

@@ -7,9 +7,11 @@ import static org.awaitility.Awaitility.await;
 import io.gossip.testing.Hosts;
 import java.time.Duration;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Which address a node announces on hosts with real networks, and how it follows them. */
+@Tag("slow")
 class AdvertiseAddressIT {
 
     private static final Duration SOON = Duration.ofSeconds(30);
