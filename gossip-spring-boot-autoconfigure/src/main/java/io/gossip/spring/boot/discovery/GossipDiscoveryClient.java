@@ -35,9 +35,11 @@ public final class GossipDiscoveryClient implements DiscoveryClient {
 
     @Override
     public List<ServiceInstance> getInstances(String serviceId) {
-        if (view.instances(serviceId).isEmpty()) {
-            view.awaitJoin();
+        List<ServiceInstance> instances = view.instances(serviceId);
+        if (!instances.isEmpty()) {
+            return instances;
         }
+        view.awaitJoin();
         return view.instances(serviceId);
     }
 
