@@ -1,10 +1,10 @@
 package io.gossip.serf;
 
 import io.gossip.memberlist.MemberlistNode;
+import io.gossip.memberlist.internal.Allowance;
 import io.gossip.runtime.EventLoop;
 import io.gossip.runtime.Timer;
 import io.gossip.wire.Bytes;
-import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -29,13 +29,11 @@ final class OwnNews {
     /** How many announcements may follow each other without a pause. */
     private static final int BURST = 4;
 
-    /** The pause that each receiver costs, so that members get at most a hundred packets a second even if all keep changing their tags. */
-    private static final long NANOS_PER_RECEIVER = Duration.ofMillis(10).toNanos();
-
     private final EventLoop loop;
     private final Members members;
     private final DirectBroadcasts direct;
     private final long intervalNanos;
+    private final Allowance allowance;
 
     /** The members that were sent the leave intent and have not confirmed it. */
     private final Set<String> unconfirmed = new LinkedHashSet<>();
@@ -44,7 +42,6 @@ final class OwnNews {
     private List<Bytes> farewell = List.of();
 
     private long announcedIncarnation;
-    private long pausedUntilNanos;
     private @Nullable Consumer<Boolean> onKnown;
     private @Nullable Timer repetition;
     private boolean left;
@@ -54,18 +51,15 @@ final class OwnNews {
         this.members = members;
         this.direct = direct;
         this.intervalNanos = config.memberlist().gossip().interval().toNanos();
-        this.pausedUntilNanos = loop.nanoTime();
+        this.allowance = new Allowance(loop);
     }
 
     /** Sends this node's announcement, unless that was done before or has happened too often lately. */
     void announce(MemberlistNode node) {
-        long now = loop.nanoTime();
-        long cost = members.presentOthers() * NANOS_PER_RECEIVER;
-        long debt = Math.max(0, pausedUntilNanos - now);
+        int others = members.presentOthers();
         long incarnation = node.localNode().incarnation();
-        if (cost > 0 && debt <= (BURST - 1) * cost && incarnation != announcedIncarnation) {
+        if (others > 0 && incarnation != announcedIncarnation && allowance.take(others, BURST)) {
             announcedIncarnation = incarnation;
-            pausedUntilNanos = now + debt + cost;
             direct.sendOwnState(direct.readers());
         }
     }
