@@ -1,3 +1,4 @@
+import com.sun.source.util.JavacTask;
 import japicmp.cmp.JApiCmpArchive;
 import japicmp.cmp.JarArchiveComparator;
 import japicmp.cmp.JarArchiveComparatorOptions;
@@ -20,19 +21,29 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import javassist.CtClass;
 import javassist.Modifier;
 import javassist.NotFoundException;
 import javassist.bytecode.AttributeInfo;
 import javassist.bytecode.ConstPool;
+import javax.lang.model.element.Element;
+import javax.lang.model.element.ElementKind;
+import javax.lang.model.element.ExecutableElement;
+import javax.lang.model.element.TypeElement;
+import javax.lang.model.type.ArrayType;
+import javax.lang.model.type.TypeMirror;
+import javax.tools.ToolProvider;
 
 /**
  * Finds what a user of released jars would notice: changes of public types that old binaries do not link with or old sources do
  * not compile with. Each is printed as a line, {@code type#member CHANGE}. The build fails unless the file of accepted changes has
  * that line with a reason, and also if the file has a line that matches nothing.
  *
- * <p>{@code java -cp JAPICMP ApiCheck.java ACCEPTED OLD.jar NEW.jar [OLD.jar NEW.jar]...}
+ * <p>Exempt are the packages named {@code internal}, and what the Javadoc of the released sources says may change in any release.
+ *
+ * <p>{@code java -cp JAPICMP ApiCheck.java ACCEPTED OLD_SOURCE_PATH OLD.jar NEW.jar [OLD.jar NEW.jar]...}
  */
 public final class ApiCheck {
 
@@ -44,11 +55,24 @@ public final class ApiCheck {
             JApiCompatibilityChangeType.METHOD_ABSTRACT_ADDED_IN_IMPLEMENTED_INTERFACE,
             JApiCompatibilityChangeType.METHOD_ABSTRACT_ADDED_IN_SUPERCLASS);
 
+    private static final Pattern MAY_CHANGE =
+            Pattern.compile("(may|can)\\s+change\\s+(or\\s+disappear\\s+)?in\\s+any\\s+release");
+
     private final Set<String> found = new TreeSet<>();
+    private final Set<String> exempt = new TreeSet<>();
+    private final JavacTask sources;
+
+    private ApiCheck(String sourcePath) {
+        // The compiler only reads declarations here, so libraries that it misses do not matter.
+        List<String> options =
+                List.of("-sourcepath", sourcePath, "-Xprefer:source", "-proc:none", "-encoding", "UTF-8");
+        sources = (JavacTask)
+                ToolProvider.getSystemJavaCompiler().getTask(null, null, error -> {}, options, null, null);
+    }
 
     public static void main(String[] args) throws IOException {
-        ApiCheck check = new ApiCheck();
-        for (int i = 1; i < args.length; i += 2) {
+        ApiCheck check = new ApiCheck(args[1]);
+        for (int i = 2; i < args.length; i += 2) {
             check.compare(new File(args[i]), new File(args[i + 1]));
         }
         Map<String, String> accepted = accepted(Path.of(args[0]));
@@ -58,6 +82,7 @@ public final class ApiCheck {
         List<String> stale = accepted.keySet().stream()
                 .filter(change -> !check.found.contains(change))
                 .toList();
+        check.exempt.forEach(name -> System.out.println("Exempt by its Javadoc: " + name));
         refused.forEach(change -> System.err.println("INCOMPATIBLE: " + change));
         stale.forEach(change -> System.err.println("NOT A CHANGE (any more): " + change + ", in " + args[0]));
         System.out.printf(
@@ -95,7 +120,39 @@ public final class ApiCheck {
         if (types.stream().noneMatch(type -> type.getOldClass().isPresent())) {
             throw new IllegalStateException("no public type in " + released);
         }
-        types.stream().filter(ApiCheck::couldBeNamed).forEach(this::compare);
+        types.stream()
+                .filter(type -> type.getOldClass().isPresent() && couldBeNamed(type))
+                .filter(type -> !isInternal(type.getFullyQualifiedName()))
+                .forEach(this::compare);
+    }
+
+    private static boolean isInternal(String type) {
+        return type.contains(".internal.");
+    }
+
+    /** Notes the type and those of its members whose Javadoc exempts them. A nested type is exempt with its outer one. */
+    private void readExemptions(String name) {
+        TypeElement type = sources.getElements().getTypeElement(name.replace('$', '.'));
+        if (type == null) {
+            throw new IllegalStateException("no released source of " + name);
+        }
+        for (Element outer = type; outer instanceof TypeElement; outer = outer.getEnclosingElement()) {
+            if (mayChange(outer)) {
+                exempt.add(name);
+            }
+        }
+        for (Element member : type.getEnclosedElements()) {
+            if (!(member instanceof TypeElement) && mayChange(member)) {
+                exempt.add(name
+                        + (member.getKind() == ElementKind.CONSTRUCTOR ? "" : "#" + member.getSimpleName())
+                        + (member instanceof ExecutableElement executable ? parameters(executable) : ""));
+            }
+        }
+    }
+
+    private boolean mayChange(Element element) {
+        String javadoc = sources.getElements().getDocComment(element);
+        return javadoc != null && MAY_CHANGE.matcher(javadoc).find();
     }
 
     /** A public type nested in one that is not public is out of reach: source code cannot name it. */
@@ -114,10 +171,16 @@ public final class ApiCheck {
 
     private void compare(JApiClass type) {
         String name = type.getFullyQualifiedName();
+        readExemptions(name);
+        if (exempt.contains(name)) {
+            return;
+        }
         boolean sealed = type.getOldClass().flatMap(ApiCheck::permitted).isPresent();
         report(name, type, sealed);
         report(name, type.getSuperclass(), sealed);
-        type.getInterfaces().forEach(one -> report(name, one, sealed));
+        type.getInterfaces().stream()
+                .filter(one -> !isInternal(one.getFullyQualifiedName()))
+                .forEach(one -> report(name, one, sealed));
         type.getFields().stream()
                 .filter(ApiCheck::wasVisible)
                 .forEach(field -> report(name + "#" + field.getName(), field, sealed));
@@ -136,6 +199,9 @@ public final class ApiCheck {
     }
 
     private void report(String element, JApiCompatibility compared, boolean sealed) {
+        if (exempt.contains(element)) {
+            return;
+        }
         compared.getCompatibilityChanges().stream()
                 // javac leaves no bridge with the old return type behind, unless another type declares the method.
                 .filter(change -> !change.isBinaryCompatible()
@@ -176,6 +242,22 @@ public final class ApiCheck {
 
     private static String parameters(JApiBehavior behavior) {
         return behavior.getParameters().stream().map(JApiParameter::getType).collect(Collectors.joining(",", "(", ")"));
+    }
+
+    private String parameters(ExecutableElement executable) {
+        return executable.getParameters().stream()
+                .map(parameter -> binaryName(sources.getTypes().erasure(parameter.asType())))
+                .collect(Collectors.joining(",", "(", ")"));
+    }
+
+    /** As japicmp writes a type. */
+    private String binaryName(TypeMirror type) {
+        if (type instanceof ArrayType array) {
+            return binaryName(array.getComponentType()) + "[]";
+        }
+        return sources.getTypes().asElement(type) instanceof TypeElement element
+                ? sources.getElements().getBinaryName(element).toString()
+                : type.toString();
     }
 
     /**
