@@ -1,5 +1,6 @@
 <?xml version="1.0" encoding="UTF-8"?>
-<!-- The other libraries of the application that `.ci/compatibility` compiles against the release and runs on the old and the new jars. -->
+<!-- The other libraries of the application that `.ci/compatibility` compiles against the release and runs on the old and the new jars,
+     and those of the programs that compare the instances and the agents. -->
 <project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance" xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
     <modelVersion>4.0.0</modelVersion>
 

@@ -92,24 +92,12 @@ public final class MixedCluster {
     private static void compareActuators(Instance old, Instance upgraded) {
         for (String endpoint : List.of("", "/gossip", "/gossip/old", "/health", "/info", "/gossippage/state")) {
             String path = "/actuator" + endpoint;
-            await().untilAsserted(
-                            () -> assertThat(fields(upgraded.json(path), "").toList())
-                                    .as("the fields of %s", path)
-                                    .containsAll(fields(old.json(path), "").toList()));
+            await().untilAsserted(() -> assertThat(Fields.types(upgraded.json(path)))
+                    .as("the fields of %s", path)
+                    .containsAll(Fields.types(old.json(path))));
         }
         await().untilAsserted(() ->
                 assertThat(meters(upgraded)).as("meters and their tags").containsAll(meters(old)));
-    }
-
-    /** The path and the type of each value in a document. */
-    private static Stream<String> fields(JsonNode node, String path) {
-        if (node.isObject()) {
-            return node.properties().stream().flatMap(field -> fields(field.getValue(), path + "." + field.getKey()));
-        }
-        if (node.isArray()) {
-            return node.valueStream().flatMap(element -> fields(element, path + "[]"));
-        }
-        return node.isNull() ? Stream.empty() : Stream.of(path + ": " + node.getNodeType());
     }
 
     private static Set<String> meters(Instance instance) throws Exception {
