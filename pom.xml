@@ -227,8 +227,8 @@
                             <configuration>
                                 <compilerArgs combine.children="append">
                                     <arg>${doclint}</arg>
-                                    <!-- The helpers that start a node are public only for the package io.gossip. -->
-                                    <arg>-Xdoclint/package:-io.gossip.internal.*</arg>
+                                    <!-- These are public only for other packages of ours, so Javadoc need not repeat their signatures. -->
+                                    <arg>-Xdoclint/package:-io.gossip.internal.*,-io.gossip.spring.boot.internal,-io.gossip.spring.boot.loadbalancer.internal,-io.gossip.spring.boot.loadbalancer.internal.*</arg>
                                     <arg>-Xplugin:ErrorProne ${errorprone.flags} ${nullaway.flags}</arg>
                                 </compilerArgs>
                             </configuration>

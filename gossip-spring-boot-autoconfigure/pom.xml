@@ -15,6 +15,7 @@
 
     <properties>
         <doclint>${doclint.configuration}</doclint>
+        <services.count>1000</services.count>
         <test.forks>3</test.forks>
         <it.forks>2</it.forks>
     </properties>
@@ -277,4 +278,47 @@
             </plugin>
         </plugins>
     </build>
+
+    <profiles>
+        <!-- The comparison with round robin in random services takes a third of the time with the optimizing compiler. -->
+        <profile>
+            <id>all-tests</id>
+            <build>
+                <plugins>
+                    <plugin>
+                        <artifactId>maven-surefire-plugin</artifactId>
+                        <executions>
+                            <execution>
+                                <id>default-test</id>
+                                <configuration>
+                                    <excludedGroups>random-services</excludedGroups>
+                                </configuration>
+                            </execution>
+                            <execution>
+                                <id>random-services</id>
+                                <goals>
+                                    <goal>test</goal>
+                                </goals>
+                                <configuration>
+                                    <groups>random-services</groups>
+                                    <argLine>-XX:+UseParallelGC</argLine>
+                                    <forkCount>1</forkCount>
+                                    <reportNameSuffix>many</reportNameSuffix>
+                                    <systemPropertyVariables>
+                                        <services.count>${services.count}</services.count>
+                                    </systemPropertyVariables>
+                                </configuration>
+                            </execution>
+                        </executions>
+                    </plugin>
+                </plugins>
+            </build>
+        </profile>
+        <profile>
+            <id>nightly</id>
+            <properties>
+                <services.count>20000</services.count>
+            </properties>
+        </profile>
+    </profiles>
 </project>

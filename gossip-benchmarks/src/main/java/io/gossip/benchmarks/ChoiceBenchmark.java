@@ -3,12 +3,13 @@ package io.gossip.benchmarks;
 import io.gossip.internal.ProcessWatch;
 import io.gossip.spring.boot.GossipProperties;
 import io.gossip.spring.boot.discovery.GossipServiceInstance;
+import io.gossip.spring.boot.internal.Outcome;
+import io.gossip.spring.boot.loadbalancer.internal.Address;
 import io.gossip.spring.boot.loadbalancer.internal.BalancedService;
 import io.gossip.spring.boot.loadbalancer.internal.BalancedServices;
 import io.gossip.spring.boot.loadbalancer.internal.Connectivity;
-import io.gossip.spring.boot.loadbalancer.internal.Outcome;
-import io.gossip.spring.boot.loadbalancer.internal.Ranking;
-import io.gossip.spring.boot.loadbalancer.internal.Turns;
+import io.gossip.spring.boot.loadbalancer.internal.Hints;
+import io.gossip.spring.boot.loadbalancer.internal.choice.RankingLoadBalancer;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -22,8 +23,11 @@ import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.Threads;
 import org.springframework.cloud.client.ServiceInstance;
+import org.springframework.cloud.client.loadbalancer.DefaultRequest;
+import org.springframework.cloud.client.loadbalancer.Request;
+import org.springframework.cloud.loadbalancer.support.ServiceInstanceListSuppliers;
 
-/** What it costs to choose an instance and to record the result of its call, without Reactor and Spring Cloud around it. */
+/** What it costs to choose an instance and to record the result of its call, without the suppliers and the HTTP client. */
 @State(Scope.Benchmark)
 @Threads(2)
 @SuppressWarnings("NullAway.Init") // JMH calls prepare() first
@@ -39,7 +43,8 @@ public class ChoiceBenchmark extends MicroBenchmark {
 
     private List<ServiceInstance> offered;
     private BalancedService service;
-    private Turns<ServiceInstance> turns;
+    private RankingLoadBalancer balancer;
+    private final Request<?> request = new DefaultRequest<>();
 
     /** Makes the service. */
     @Setup
@@ -56,7 +61,12 @@ public class ChoiceBenchmark extends MicroBenchmark {
                         name -> offered,
                         System::nanoTime)
                 .of("stock");
-        turns = service.turns(new AtomicInteger()::incrementAndGet, false);
+        balancer = new RankingLoadBalancer(
+                service,
+                new AtomicInteger()::incrementAndGet,
+                () -> ServiceInstanceListSuppliers.from("stock", offered.toArray(ServiceInstance[]::new)),
+                new Hints(null),
+                null);
     }
 
     /**
@@ -66,15 +76,11 @@ public class ChoiceBenchmark extends MicroBenchmark {
      */
     @Benchmark
     public ServiceInstance chooseAndRecord() {
-        service.refresh();
-        Ranking ranking = service.ranking();
-        ServiceInstance chosen = Objects.requireNonNullElse(
-                turns.next(
-                        offered, any -> !ranking.overrules(any, offered) && service.admits(any, offered, true, false)),
-                offered.get(instances - 1));
+        ServiceInstance chosen = Objects.requireNonNull(
+                Objects.requireNonNull(balancer.choose(request).block()).getServer());
         Object call = new Object();
-        service.started(chosen, call);
-        service.ended(chosen, call, chosen.getPort() <= sick ? Outcome.FAILED : Outcome.ANSWERED);
+        service.judge().started(Address.of(chosen), call);
+        service.ended(call, chosen.getPort() <= sick ? Outcome.FAILED : Outcome.SUCCEEDED);
         return chosen;
     }
 

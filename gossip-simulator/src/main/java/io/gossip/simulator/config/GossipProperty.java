@@ -50,6 +50,7 @@ record GossipProperty(String name, Kind kind, boolean isUsed) {
             ignored("gossip.loadbalancer.learn-from-calls", Kind.VALUE),
             ignored("gossip.loadbalancer.retry-refused", Kind.VALUE),
             ignored("gossip.loadbalancer.avoid-sick", Kind.VALUE),
+            ignored("gossip.loadbalancer.avoid-sick-except", Kind.LIST),
             ignored("gossip.loadbalancer.use-weights", Kind.VALUE),
             ignored("gossip.registration.drain-delay", Kind.VALUE),
             ignored("gossip.registration.initial-status", Kind.VALUE),

@@ -546,13 +546,15 @@ public record GossipProperties(
      *     that is not idempotent is still sent only once.
      * @param avoidSick Whether to avoid instances whose calls fail, hang or are much slower than those of the others.
      * @param useWeights Whether the metadata "weight" of an instance determines its share of the calls.
+     * @param avoidSickExcept Names of the services whose instances are not avoided for failing, hanging or slow calls.
      */
     public record Loadbalancer(
             @DefaultValue("true") boolean avoidSuspected,
             @DefaultValue("true") boolean learnFromCalls,
             @DefaultValue("true") boolean retryRefused,
             @DefaultValue("true") boolean avoidSick,
-            @DefaultValue("false") boolean useWeights) {
+            @DefaultValue("false") boolean useWeights,
+            @DefaultValue List<String> avoidSickExcept) {
 
         /**
          * Creates the settings.
@@ -562,9 +564,30 @@ public record GossipProperties(
          * @param retryRefused see above
          * @param avoidSick see above
          * @param useWeights see above
+         * @param avoidSickExcept see above
          */
         @ConstructorBinding
-        public Loadbalancer {}
+        public Loadbalancer {
+            avoidSickExcept = texts(avoidSickExcept);
+        }
+
+        /**
+         * Settings without exceptions for single services. Kept for compatibility.
+         *
+         * @param avoidSuspected see above
+         * @param learnFromCalls see above
+         * @param retryRefused see above
+         * @param avoidSick see above
+         * @param useWeights see above
+         */
+        public Loadbalancer(
+                boolean avoidSuspected,
+                boolean learnFromCalls,
+                boolean retryRefused,
+                boolean avoidSick,
+                boolean useWeights) {
+            this(avoidSuspected, learnFromCalls, retryRefused, avoidSick, useWeights, List.of());
+        }
 
         /**
          * Settings that avoid sick instances and ignore weights. Kept for compatibility.

@@ -103,6 +103,7 @@ class PropertyRulesTest {
                 "registration.warm-up",
                 "registration.hinted-only",
                 "loadbalancer.avoid-sick",
+                "loadbalancer.avoid-sick-except",
                 "loadbalancer.use-weights",
                 "registration.initial-status"
             })

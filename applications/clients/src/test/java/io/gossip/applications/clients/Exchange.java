@@ -22,6 +22,16 @@ record Exchange(Server server, Connection connection, String line, Consumer<Requ
         connection.respond(500, server.name());
     }
 
+    /** Sends the headers of a successful answer, and a part of its body. */
+    void beginAnswer() throws IOException {
+        read();
+        connection.write("HTTP/1.1 200 OK\r\nContent-Type: text/plain\r\nTransfer-Encoding: chunked\r\n\r\n2\r\nsi\r\n");
+    }
+
+    void finishAnswer() throws IOException {
+        connection.write("2\r\nck\r\n0\r\n\r\n");
+    }
+
     /** Leaves the client no connection for its pool. */
     void answerAndDisconnect() throws IOException {
         read();

@@ -72,6 +72,30 @@ class SickInstancesIT {
         });
     }
 
+    static Stream<Client> clients() {
+        return Stream.of(Api.values()).flatMap(api -> api.libraries().stream().map(library -> new Client(api, library)));
+    }
+
+    /** Each library has its own way to report this. */
+    @ParameterizedTest
+    @MethodSource("clients")
+    void avoidsAnInstanceWhoseAnswersBreakOff(Client client) {
+        assertAvoided(client, Retry.NO_RETRY, exchange -> {
+            exchange.beginAnswer();
+            throw new IOException("breaks the connection");
+        });
+    }
+
+    @ParameterizedTest(name = "{0}, {1}")
+    @MethodSource("callers")
+    void avoidsAnInstanceThatHangsInTheBody(Api api, Retry retry) {
+        assertAvoided(api, retry, exchange -> {
+            exchange.beginAnswer();
+            end.await();
+            exchange.finishAnswer();
+        });
+    }
+
     @ParameterizedTest
     @EnumSource(names = {"WEBMVC_GATEWAY", "WEBFLUX_GATEWAY"})
     void aGatewayReportsItsOwnErrorsButNotThoseOfItsRoutes(Api api) throws Exception {
@@ -108,8 +132,12 @@ class SickInstancesIT {
     }
 
     private void assertAvoided(Api api, Retry retry, Server.Behaviour sickness) {
-        Caller caller = cluster.caller(api, retry);
-        Sender sender = caller.sender(new Client(api, api.libraries().get(0)), Service.PLAIN);
+        assertAvoided(new Client(api, api.libraries().get(0)), retry, sickness);
+    }
+
+    private void assertAvoided(Client client, Retry retry, Server.Behaviour sickness) {
+        Caller caller = cluster.caller(client.api(), retry);
+        Sender sender = caller.sender(client, Service.PLAIN);
         cluster.offerSecond(sick, caller);
         assertThat(Stream.generate(SickInstancesIT::newCall).limit(40).map(sender::send))
                 .contains("healthy", "sick");

@@ -1,5 +1,6 @@
 package io.gossip.spring.boot.discovery;
 
+import io.gossip.spring.boot.internal.SpringCloudWorkarounds;
 import java.net.URI;
 import java.util.HashMap;
 import java.util.Map;
@@ -9,9 +10,6 @@ import org.springframework.cloud.client.loadbalancer.LoadBalancerUriTools;
 
 /** An instance of a service, offered by a member of the cluster. Immutable. */
 public final class GossipServiceInstance implements ServiceInstance {
-
-    /** {@link #getScheme}, its caller, and room for the wrappers that gateways and applications put around an instance. */
-    private static final int NEAR_FRAMES = 4;
 
     private final io.gossip.discovery.ServiceInstance instance;
     private final String host;
@@ -66,10 +64,7 @@ public final class GossipServiceInstance implements ServiceInstance {
      */
     @Override
     public @Nullable String getScheme() {
-        boolean balanced = StackWalker.getInstance()
-                .walk(frames -> frames.limit(NEAR_FRAMES)
-                        .anyMatch(frame -> frame.getClassName().equals(LoadBalancerUriTools.class.getName())));
-        return balanced ? null : isSecure() ? "https" : "http";
+        return SpringCloudWorkarounds.isBuildingUrl() ? null : isSecure() ? "https" : "http";
     }
 
     @Override

@@ -1,6 +1,6 @@
 package io.gossip.spring.boot.grpc;
 
-import io.gossip.spring.boot.loadbalancer.internal.Outcome;
+import io.gossip.spring.boot.internal.Outcome;
 import io.grpc.Attributes;
 import io.grpc.CallOptions;
 import io.grpc.Channel;
@@ -14,13 +14,12 @@ import io.grpc.NameResolver;
 import io.grpc.Status;
 import java.net.SocketAddress;
 import org.jspecify.annotations.Nullable;
-import org.springframework.cloud.client.ServiceInstance;
 
 /**
  * Tells {@link ChannelInstances} when the calls of one channel begin, and how they end. It traces streams, and so also
  * sees the attempts that gRPC's retries hide from an interceptor.
  */
-final class ChannelCalls extends ClientStreamTracer.Factory implements ClientInterceptor {
+final class ChannelCalls implements ClientInterceptor {
 
     /** Set on channels that Spring gRPC creates. */
     static final NameResolver.Args.Key<ChannelCalls> KEY = NameResolver.Args.Key.create(ChannelCalls.class.getName());
@@ -42,40 +41,50 @@ final class ChannelCalls extends ClientStreamTracer.Factory implements ClientInt
     @Override
     public <Q, A> ClientCall<Q, A> interceptCall(MethodDescriptor<Q, A> method, CallOptions options, Channel next) {
         boolean recorded = recipient != null && !GrpcOutcomes.isBuiltIn(method.getFullMethodName());
-        return next.newCall(method, recorded ? options.withStreamTracerFactory(this) : options);
+        return next.newCall(
+                method, recorded ? options.withStreamTracerFactory(tracers(method.getFullMethodName())) : options);
     }
 
-    @Override
-    public ClientStreamTracer newClientStreamTracer(ClientStreamTracer.StreamInfo stream, Metadata headers) {
-        return new Attempt();
-    }
-
-    private static Outcome outcome(Status status) {
-        return switch (status.getCode()) {
-            case CANCELLED -> Outcome.UNRELATED;
-            case DEADLINE_EXCEEDED -> Outcome.FAILED;
-            default -> GrpcOutcomes.isServerError(status) ? Outcome.FAILED : Outcome.ANSWERED;
+    ClientStreamTracer.Factory tracers(String method) {
+        return new ClientStreamTracer.Factory() {
+            @Override
+            public ClientStreamTracer newClientStreamTracer(ClientStreamTracer.StreamInfo stream, Metadata headers) {
+                return new Attempt(method);
+            }
         };
     }
 
     private final class Attempt extends ClientStreamTracer {
 
-        private volatile @Nullable ServiceInstance instance;
+        private final String method;
+        private volatile boolean answered;
+
+        Attempt(String method) {
+            this.method = method;
+        }
 
         @Override
         public void streamCreated(Attributes transport, Metadata headers) {
             Recipient current = recipient;
             SocketAddress address = transport.get(Grpc.TRANSPORT_ATTR_REMOTE_ADDR);
             if (current != null && address != null) {
-                instance = current.instances.started(address, this);
+                current.instances.started(address, method, this);
             }
         }
 
         @Override
+        public void inboundMessage(int number) {
+            answered = true;
+        }
+
+        /** A deadline that passes shows here as a cancellation. To stop reading a stream of answers is no failure. */
+        @Override
         public void streamClosed(Status status) {
             Recipient current = recipient;
-            ServiceInstance called = instance;
-            if (current != null && called != null && current.instances.ended(called, this, outcome(status))) {
+            Outcome outcome = GrpcOutcomes.of(status);
+            if (current != null
+                    && current.instances.ended(
+                            this, answered && outcome == Outcome.ABANDONED ? Outcome.SUCCEEDED : outcome)) {
                 current.chooseAgain.run();
             }
         }

@@ -1,27 +1,29 @@
 package io.gossip.spring.boot.grpc;
 
 import io.gossip.spring.boot.GossipProperties;
-import io.gossip.spring.boot.internal.SelfReport;
+import io.gossip.spring.boot.internal.Outcome;
 import io.gossip.spring.boot.loadbalancer.internal.Address;
 import io.gossip.spring.boot.loadbalancer.internal.BalancedService;
-import io.gossip.spring.boot.loadbalancer.internal.Outcome;
+import io.gossip.spring.boot.loadbalancer.internal.sickness.Judge;
+import io.gossip.spring.boot.loadbalancer.internal.sickness.Ruling;
+import io.gossip.spring.boot.loadbalancer.internal.sickness.Trouble;
 import io.grpc.EquivalentAddressGroup;
 import java.net.SocketAddress;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 import org.springframework.cloud.client.ServiceInstance;
 
 /**
  * Chooses the instances whose addresses one gRPC channel gets, by the rules of a {@link BalancedService}. The channel's
- * own policy distributes the calls among them. So an instance is on trial not for one call, but until one has ended.
+ * own policy distributes the calls among them. So a sick instance is left out while it rests, and has its whole share
+ * until its calls show that it needs another rest.
  *
  * <p>Calls are recorded on any thread; everything else runs in the channel's synchronization context.
  */
@@ -37,45 +39,37 @@ final class ChannelInstances {
     record Choice(List<ServiceInstance> instances, List<EquivalentAddressGroup> addresses, boolean leavesOutSome) {}
 
     private final BalancedService service;
-    private final Set<Address> onTrial = ConcurrentHashMap.newKeySet();
+    private final Judge<Address> judge;
+    private final AtomicInteger turns = new AtomicInteger();
 
     private Map<ServiceInstance, EquivalentAddressGroup> addresses = Map.of();
     private volatile List<ServiceInstance> all = List.of();
-    private volatile Map<SocketAddress, ServiceInstance> byAddress = Map.of();
-    private volatile long versionOfChoice;
+    private volatile Map<SocketAddress, Address> byAddress = Map.of();
+    private volatile Set<Address> leftOut = Set.of();
 
     ChannelInstances(String service, GossipProperties.Loadbalancer settings, LongSupplier nanoTime) {
-        this.service = new BalancedService(service + " (gRPC)", settings, () -> all, nanoTime);
+        this.judge = new Judge<>(nanoTime, () -> ThreadLocalRandom.current().nextDouble());
+        this.service = new BalancedService(service + BalancedService.GRPC, settings, null, () -> all, judge);
+        this.service.startMovingCalls();
     }
 
     /** Replaces the instances to choose from. */
     void list(Map<ServiceInstance, EquivalentAddressGroup> addresses) {
-        Map<SocketAddress, ServiceInstance> index = new HashMap<>();
-        addresses.forEach((instance, group) -> group.getAddresses().forEach(address -> index.put(address, instance)));
+        Map<SocketAddress, Address> index = new HashMap<>();
+        addresses.forEach(
+                (instance, group) -> group.getAddresses().forEach(address -> index.put(address, Address.of(instance))));
         this.addresses = addresses;
         all = List.copyOf(addresses.keySet());
         byAddress = index;
-        onTrial.retainAll(all.stream().map(Address::of).collect(Collectors.toSet()));
     }
 
     Choice choose() {
         service.refresh();
-        List<ServiceInstance> offered = service.rankingOfSuppliers().best(all);
-        List<ServiceInstance> chosen = new ArrayList<>();
-        for (ServiceInstance instance : offered) {
-            if (onTrial.contains(Address.of(instance))) {
-                chosen.add(instance);
-            } else if (service.admits(instance, offered, true, false)) {
-                chosen.add(instance);
-                if (service.isSick(instance)) {
-                    onTrial.add(Address.of(instance));
-                }
-            }
-        }
-        if (chosen.isEmpty()) {
-            chosen.addAll(service.ranking().best(all));
-        }
-        versionOfChoice = service.refresh();
+        Set<Address> resting = resting();
+        leftOut = resting;
+        List<ServiceInstance> chosen = service.alive()
+                .withUnwell(any -> service.isDrained(any) || resting.contains(Address.of(any)))
+                .best(all);
         return new Choice(
                 chosen,
                 chosen.stream()
@@ -85,21 +79,39 @@ final class ChannelInstances {
                 chosen.size() < all.size());
     }
 
-    /** Records that a call begins, and returns its instance; null if that is no longer listed. */
-    @Nullable
-    ServiceInstance started(SocketAddress address, Object call) {
-        ServiceInstance instance = byAddress.get(address);
-        if (instance != null) {
-            service.started(instance, call);
+    /**
+     * Records that a call begins. The order of turns is fixed, and may give one instance all calls of a method, so
+     * instances are compared only if they get the same methods.
+     */
+    void started(SocketAddress socket, String method, Object call) {
+        Address address = byAddress.get(socket);
+        List<ServiceInstance> listed = all;
+        if (address == null || listed.isEmpty()) {
+            return;
         }
-        return instance;
+        judge.offered(address, method.hashCode());
+        judge.started(address, call);
+        Ruling<Address> ruling = judge.ruling();
+        Address turn = Address.of(listed.get(Math.floorMod(turns.getAndIncrement(), listed.size())));
+        Trouble trouble = ruling.avoided().get(turn);
+        if (trouble != null && leftOut.contains(turn)) {
+            judge.moved(trouble, turn, address, 1);
+        }
+        if (ruling.spreads()) {
+            judge.foundNoOtherZone();
+        }
     }
 
     /** Records that a call has ended, and returns whether the choice may now be another one. */
-    boolean ended(ServiceInstance instance, Object call, Outcome outcome) {
-        service.ended(instance, call, outcome);
-        return onTrial.remove(Address.of(instance))
-                || (outcome == Outcome.FAILED && SelfReport.isFailing(instance))
-                || service.refresh() != versionOfChoice;
+    boolean ended(Object call, Outcome outcome) {
+        service.ended(call, outcome);
+        return !resting().equals(leftOut);
+    }
+
+    private Set<Address> resting() {
+        Set<Address> avoided = judge.ruling().avoided().keySet();
+        return avoided.isEmpty()
+                ? avoided
+                : avoided.stream().filter(judge::rests).collect(Collectors.toSet());
     }
 }

@@ -1,5 +1,6 @@
 package io.gossip.spring.boot.grpc;
 
+import io.gossip.spring.boot.internal.Outcome;
 import io.gossip.spring.boot.internal.ServedCalls;
 import io.grpc.ForwardingServerCall;
 import io.grpc.ForwardingServerCallListener;
@@ -21,11 +22,14 @@ final class GrpcOutcomes implements ServerInterceptor {
         this.calls = calls;
     }
 
-    /** Whether a status blames the server, and not the request or the patience of the caller. */
-    static boolean isServerError(Status status) {
+    /** What a status means, to the server and to the caller. */
+    static Outcome of(Status status) {
         return switch (status.getCode()) {
-            case UNKNOWN, INTERNAL, UNAVAILABLE, DATA_LOSS -> true;
-            default -> false;
+            case OK -> Outcome.SUCCEEDED;
+            case UNKNOWN, INTERNAL, UNAVAILABLE, DATA_LOSS, DEADLINE_EXCEEDED -> Outcome.FAILED;
+            case RESOURCE_EXHAUSTED -> Outcome.SHED;
+            case CANCELLED -> Outcome.ABANDONED;
+            default -> Outcome.REJECTED;
         };
     }
 
@@ -68,11 +72,7 @@ final class GrpcOutcomes implements ServerInterceptor {
                 return;
             }
             ended = true;
-            if (status.isOk()) {
-                calls.succeeded();
-            } else if (isServerError(status)) {
-                calls.failed();
-            }
+            calls.record(of(status));
         }
     }
 

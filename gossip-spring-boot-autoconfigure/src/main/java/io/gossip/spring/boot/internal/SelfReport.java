@@ -48,6 +48,12 @@ public record SelfReport(boolean unhealthy, boolean failing, int warmth, int wei
                 isTrue(metadata.get(HINTED_ONLY)));
     }
 
+    /** Reads the report of an instance of any registry. */
+    public static SelfReport of(ServiceInstance instance) {
+        Map<String, String> metadata = instance.getMetadata();
+        return metadata == null ? NONE : of(metadata);
+    }
+
     /**
      * Reads only {@link #unhealthy}.
      *

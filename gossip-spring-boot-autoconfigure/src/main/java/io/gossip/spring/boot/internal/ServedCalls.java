@@ -38,15 +38,20 @@ public final class ServedCalls {
         this.nanoTime = nanoTime;
     }
 
-    /** Records a call that has succeeded. */
-    public void succeeded() {
-        if (errors.get() != 0) {
+    /**
+     * Records a call. One that is the fault of its caller neither continues nor ends a series.
+     *
+     * @param outcome how it has ended
+     */
+    public void record(Outcome outcome) {
+        if (outcome == Outcome.FAILED) {
+            failed();
+        } else if (outcome == Outcome.SUCCEEDED && errors.get() != 0) {
             errors.set(0);
         }
     }
 
-    /** Records a call that has ended in a server error. */
-    public void failed() {
+    private void failed() {
         long now = nanoTime.getAsLong();
         if (now - lastError > EXPIRY) {
             errors.set(0);

@@ -1,7 +1,12 @@
 package io.gossip.spring.boot.loadbalancer;
 
+import io.gossip.spring.boot.discovery.GossipServiceInstance;
+import io.gossip.spring.boot.internal.Outcome;
+import io.gossip.spring.boot.loadbalancer.internal.Address;
+import io.gossip.spring.boot.loadbalancer.internal.Attempts;
 import io.gossip.spring.boot.loadbalancer.internal.BalancedService;
-import io.gossip.spring.boot.loadbalancer.internal.Outcome;
+import io.gossip.spring.boot.loadbalancer.internal.Connectivity;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.springframework.cloud.client.ServiceInstance;
 import org.springframework.cloud.client.loadbalancer.CompletionContext;
@@ -11,18 +16,30 @@ import org.springframework.cloud.client.loadbalancer.Response;
 import org.springframework.cloud.client.loadbalancer.ResponseData;
 import org.springframework.http.HttpStatusCode;
 import org.springframework.util.ClassUtils;
+import org.springframework.web.ErrorResponse;
+import org.springframework.web.client.RestClientResponseException;
+import org.springframework.web.reactive.function.client.WebClientResponseException;
 import org.springframework.web.servlet.function.ServerResponse;
 
-/** Tells a {@link BalancedService} when the calls of any client begin, and how they end. */
+/**
+ * Learns from every balanced call to one service, by any client. Any response shows that the instance is alive, even an
+ * error. After any connection failure, the node probes the member at once.
+ */
 final class CallResults implements LoadBalancerLifecycle<Object, Object, ServiceInstance> {
 
-    private static final boolean WEB_MVC = ClassUtils.isPresent(
-            "org.springframework.web.servlet.function.ServerResponse", CallResults.class.getClassLoader());
+    private static final boolean WEB = isPresent("org.springframework.web.ErrorResponse");
+    private static final boolean WEB_MVC = isPresent("org.springframework.web.servlet.function.ServerResponse");
+    private static final boolean WEB_CLIENT = isPresent("org.springframework.web.reactive.function.client.WebClient");
 
     private final BalancedService service;
+    private final Connectivity connectivity;
+    private final Consumer<String> probe;
 
-    CallResults(BalancedService service) {
+    /** @param probe probes the member with the given name */
+    CallResults(BalancedService service, Connectivity connectivity, Consumer<String> probe) {
         this.service = service;
+        this.connectivity = connectivity;
+        this.probe = probe;
     }
 
     @Override
@@ -32,33 +49,82 @@ final class CallResults implements LoadBalancerLifecycle<Object, Object, Service
     public void onStartRequest(Request<Object> request, Response<ServiceInstance> chosen) {
         ServiceInstance instance = chosen.getServer();
         if (instance != null) {
-            service.started(instance, request);
+            connectivity.called(service.asListed(instance));
+            service.judge().started(Address.of(instance), request);
+            Attempts attempts = Attempts.of(request);
+            if (attempts != null) {
+                attempts.begin(service, request);
+            }
         }
     }
 
+    /** Spring Cloud reports any response as a success, as soon as it has the headers. */
     @Override
     public void onComplete(CompletionContext<Object, ServiceInstance, Object> call) {
         Response<ServiceInstance> chosen = call.getLoadBalancerResponse();
         ServiceInstance instance = chosen != null && chosen.hasServer() ? chosen.getServer() : null;
         Request<Object> request = call.getLoadBalancerRequest();
-        if (instance != null && request != null) {
-            service.ended(instance, request, outcome(call));
+        if (instance == null || request == null || call.status() == CompletionContext.Status.DISCARD) {
+            return;
         }
-    }
-
-    /** Spring Cloud reports any response as a success. A refused connection is left to {@link CallOutcomes}. */
-    private static Outcome outcome(CompletionContext<Object, ServiceInstance, Object> call) {
+        Outcome outcome;
         if (call.status() == CompletionContext.Status.SUCCESS) {
-            HttpStatusCode status = status(call.getClientResponse());
-            return status != null && status.is5xxServerError() ? Outcome.FAILED : Outcome.ANSWERED;
+            connectivity.answered(instance);
+            outcome = Outcome.ofHttpStatus(status(call.getClientResponse()));
+        } else {
+            connectionFailed(instance, CallFailure.of(call.getThrowable()));
+            outcome = outcomeOf(call.getThrowable());
         }
-        return CallFailure.of(call.getThrowable()) == CallFailure.BROKEN ? Outcome.FAILED : Outcome.UNRELATED;
+        Attempts attempts = Attempts.of(request);
+        if (outcome != Outcome.SUCCEEDED || attempts == null || !attempts.awaitBody(request)) {
+            service.ended(request, outcome);
+        }
     }
 
-    private static @Nullable HttpStatusCode status(@Nullable Object response) {
-        if (response instanceof ResponseData data) {
-            return data.getHttpStatus();
+    @SuppressWarnings("FutureReturnValueIgnored") // it records its result, and cannot fail
+    private void connectionFailed(ServiceInstance instance, CallFailure failure) {
+        if (failure == CallFailure.UNRELATED) {
+            return;
         }
-        return WEB_MVC && response instanceof ServerResponse ofGateway ? ofGateway.statusCode() : null;
+        connectivity.callFailed(instance);
+        if (failure == CallFailure.REFUSED) {
+            connectivity.confirmRefusal(instance);
+        }
+        if (service.asListed(instance) instanceof GossipServiceInstance ours) {
+            probe.accept(ours.member());
+        }
+    }
+
+    /**
+     * A filter of the application may have made any exception of a server error, so one of an unknown type counts as a
+     * failure. If it has another cause, it hits all instances alike, and speaks against none.
+     */
+    private static Outcome outcomeOf(@Nullable Throwable thrown) {
+        if (CallFailure.of(thrown) == CallFailure.REFUSED) {
+            return Outcome.REJECTED;
+        }
+        int status = status(thrown);
+        return status >= 400 ? Outcome.ofHttpStatus(status) : Outcome.FAILED;
+    }
+
+    /** That of a response or an exception, or 0. */
+    private static int status(@Nullable Object result) {
+        HttpStatusCode status = null;
+        if (result instanceof ResponseData response) {
+            status = response.getHttpStatus();
+        } else if (WEB_MVC && result instanceof ServerResponse ofGateway) {
+            status = ofGateway.statusCode();
+        } else if (WEB_CLIENT && result instanceof WebClientResponseException thrown) {
+            status = thrown.getStatusCode();
+        } else if (WEB && result instanceof RestClientResponseException thrown) {
+            status = thrown.getStatusCode();
+        } else if (WEB && result instanceof ErrorResponse thrown) {
+            status = thrown.getStatusCode();
+        }
+        return status == null ? 0 : status.value();
+    }
+
+    private static boolean isPresent(String type) {
+        return ClassUtils.isPresent(type, CallResults.class.getClassLoader());
     }
 }

@@ -2,7 +2,6 @@ package io.gossip.spring.boot.loadbalancer;
 
 import io.gossip.GossipNode;
 import io.gossip.serf.Serf;
-import io.gossip.spring.boot.ConditionalOnSetting;
 import io.gossip.spring.boot.GossipAutoConfiguration;
 import io.gossip.spring.boot.GossipProperties;
 import io.gossip.spring.boot.discovery.CatalogView;
@@ -60,13 +59,6 @@ public final class GossipLoadBalancerAutoConfiguration {
     BalancedServices gossipBalancedServices(
             GossipProperties properties, Connectivity connectivity, CatalogView members) {
         return new BalancedServices(properties.loadbalancer(), connectivity, members::instances, System::nanoTime);
-    }
-
-    /** Spring Cloud calls this bean after each balanced call. */
-    @Bean
-    @ConditionalOnSetting("gossip.loadbalancer.learn-from-calls")
-    CallOutcomes gossipCallOutcomes(Connectivity connectivity, Serf serf, CatalogView members) {
-        return new CallOutcomes(connectivity, members::instances, serf::probeNow);
     }
 
     @Configuration(proxyBeanMethods = false)

@@ -1,10 +1,12 @@
 package io.gossip.spring.boot.loadbalancer;
 
 import io.gossip.internal.Internal;
+import io.gossip.serf.Serf;
 import io.gossip.spring.boot.ConditionalOnSetting;
 import io.gossip.spring.boot.discovery.Registries;
 import io.gossip.spring.boot.loadbalancer.internal.BalancedService;
 import io.gossip.spring.boot.loadbalancer.internal.BalancedServices;
+import io.gossip.spring.boot.loadbalancer.internal.Connectivity;
 import java.util.Objects;
 import org.springframework.beans.factory.BeanFactoryUtils;
 import org.springframework.beans.factory.ListableBeanFactory;
@@ -49,17 +51,26 @@ public class GossipLoadBalancerClientConfiguration {
     /** Spring Cloud calls this bean before and after each balanced call. */
     @Bean
     @ConditionalOnSetting("gossip.loadbalancer.learn-from-calls")
-    static CallResults gossipCallResults(BalancedService service) {
-        return new CallResults(service);
+    static CallResults gossipCallResults(BalancedService service, Connectivity connectivity, Serf serf) {
+        return new CallResults(service, connectivity, serf::probeNow);
+    }
+
+    static ServiceInstanceListSupplier supplier(ConfigurableApplicationContext context, BalancedService service) {
+        return chain(
+                new GossipServiceInstanceListSupplier(service.name(), Registries.of(context)),
+                service,
+                context.getBean(LoadBalancerZoneConfig.class),
+                context.getBean(LoadBalancerClientFactory.class));
     }
 
     /** Each supplier selects from the result of the previous one. A hint is a request, a zone only a preference. */
-    static ServiceInstanceListSupplier supplier(ConfigurableApplicationContext context, BalancedService service) {
-        LoadBalancerClientFactory factory = context.getBean(LoadBalancerClientFactory.class);
-        ServiceInstanceListSupplier all = new GossipServiceInstanceListSupplier(service.name(), Registries.of(context));
+    static ServiceInstanceListSupplier chain(
+            ServiceInstanceListSupplier all,
+            BalancedService service,
+            LoadBalancerZoneConfig zone,
+            LoadBalancerClientFactory factory) {
         ServiceInstanceListSupplier hinted = new HintedInstanceListSupplier(all, factory);
-        ServiceInstanceListSupplier preferred = new PreferredInstanceListSupplier(hinted, service);
-        return new ZonedInstanceListSupplier(preferred, context.getBean(LoadBalancerZoneConfig.class), factory);
+        return new ZonedInstanceListSupplier(new PreferredInstanceListSupplier(hinted, service), zone, factory);
     }
 
     /** Public for the same reason as the outer class. */

@@ -2,6 +2,7 @@ package io.gossip.spring.boot.loadbalancer;
 
 import io.gossip.spring.boot.internal.SelfReport;
 import io.gossip.spring.boot.loadbalancer.internal.Hints;
+import io.gossip.spring.boot.loadbalancer.internal.ListCache;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;

@@ -2,7 +2,7 @@ package io.gossip.spring.boot.loadbalancer;
 
 import io.gossip.internal.Internal;
 import io.gossip.spring.boot.loadbalancer.internal.BalancedService;
-import io.gossip.spring.boot.loadbalancer.internal.RankedLookups;
+import io.gossip.spring.boot.loadbalancer.internal.ListCache;
 import io.gossip.spring.boot.loadbalancer.internal.Ranking;
 import java.util.List;
 import org.springframework.cloud.client.ServiceInstance;
@@ -22,7 +22,7 @@ public final class PreferredInstanceListSupplier extends DelegatingServiceInstan
     PreferredInstanceListSupplier(ServiceInstanceListSupplier delegate, BalancedService service) {
         super(delegate);
         this.service = service;
-        this.best = new ListCache<>(service.rankingOfSuppliers()::best);
+        this.best = new ListCache<>(service::offered);
     }
 
     /**
@@ -46,8 +46,9 @@ public final class PreferredInstanceListSupplier extends DelegatingServiceInstan
         return delegate.get(request).handle(this::select);
     }
 
+    /** A load balancer that looks beyond the usual instances puts its ranking into the context. */
     private void select(List<ServiceInstance> all, SynchronousSink<List<ServiceInstance>> result) {
-        Ranking ofCall = RankedLookups.rankingIn(result.contextView());
+        Ranking ofCall = result.contextView().getOrDefault(Ranking.class, null);
         result.next(ofCall != null ? ofCall.best(all) : best.of(all, service.refresh()));
     }
 }

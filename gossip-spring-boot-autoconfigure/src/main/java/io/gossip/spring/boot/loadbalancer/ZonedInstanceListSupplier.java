@@ -1,5 +1,6 @@
 package io.gossip.spring.boot.loadbalancer;
 
+import io.gossip.spring.boot.loadbalancer.internal.ListCache;
 import java.util.List;
 import java.util.Map;
 import org.springframework.cloud.client.ServiceInstance;

@@ -1,5 +1,6 @@
 package io.gossip.spring.boot.registry;
 
+import io.gossip.spring.boot.internal.Outcome;
 import io.gossip.spring.boot.internal.ServedCalls;
 import org.jspecify.annotations.Nullable;
 import org.springframework.web.method.HandlerMethod;
@@ -10,18 +11,13 @@ final class HttpOutcomes {
     private HttpOutcomes() {}
 
     /**
-     * Records an answer, unless it is the actuator's or blames the request, as 4xx, 501 and 505 do.
+     * Records an answer, unless it is the actuator's.
      *
      * @param handler what has handled the request, if that is known
      */
     static void record(ServedCalls calls, int status, @Nullable Object handler) {
-        if (isActuator(handler)) {
-            return;
-        }
-        if (status < 400) {
-            calls.succeeded();
-        } else if (status >= 500 && status != 501 && status != 505) {
-            calls.failed();
+        if (!isActuator(handler)) {
+            calls.record(Outcome.ofHttpStatus(status));
         }
     }
 

@@ -32,6 +32,7 @@ import java.util.Set;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -55,6 +56,7 @@ class GossipNameResolverTest {
     private final Map<Integer, Status> results = new HashMap<>();
     private final Set<Integer> slow = new HashSet<>();
     private int turn;
+    private IntFunction<String> methods = call -> "Billing/Pay";
     private final Deque<Runnable> timers = new ArrayDeque<>();
 
     private final GossipNameResolverProvider provider =
@@ -111,14 +113,14 @@ class GossipNameResolverTest {
     }
 
     @Test
-    void avoidsUnhealthyInstancesWhileAHealthyOneRemains() {
-        instances = List.of(reporting(1, SelfReport.UNHEALTHY), reporting(2, SelfReport.UNHEALTHY), member(3));
+    void avoidsUnhealthyInstancesUnlessMostAre() {
+        instances = List.of(reporting(1, SelfReport.UNHEALTHY), member(2), member(3));
         start("gossip:///billing");
-        assertThat(addresses()).containsExactly("10.0.0.3:9090");
+        assertThat(addresses()).containsExactly("10.0.0.2:9090", "10.0.0.3:9090");
 
-        instances = List.of(reporting(1, SelfReport.UNHEALTHY), reporting(2, SelfReport.UNHEALTHY));
+        instances = List.of(reporting(1, SelfReport.UNHEALTHY), reporting(2, SelfReport.UNHEALTHY), member(3));
         heartbeat();
-        assertThat(addresses()).containsExactly("10.0.0.1:9090", "10.0.0.2:9090");
+        assertThat(addresses()).hasSize(3);
     }
 
     @Test
@@ -136,7 +138,7 @@ class GossipNameResolverTest {
     void avoidsAnInstanceThatReportsErrorsOnlyAfterAnErrorOfItsOwn() {
         instances = List.of(reporting(1, SelfReport.FAILING), member(2));
         startWithResults();
-        for (Status harmless : List.of(Status.OK, Status.NOT_FOUND, Status.CANCELLED)) {
+        for (Status harmless : List.of(Status.NOT_FOUND, Status.CANCELLED)) {
             results.put(1, harmless);
             assertThat(shares(20)).isEqualTo(Map.of(1, 10, 2, 10));
         }
@@ -151,20 +153,43 @@ class GossipNameResolverTest {
         assertThat(timers).isEmpty();
     }
 
-    /** The channel's order of turns is fixed, so one instance may get all calls of a kind that is bad anywhere. */
     @Test
-    void doesNotAvoidAnInstanceWithoutItsReport() {
+    void avoidsInstancesThatMissTheirDeadlinesOrAreSlowWithoutAReport() {
         instances = List.of(member(1), member(2), member(3), member(4));
         startWithResults();
-        results.put(1, Status.INTERNAL);
+        shares(100);
+        results.put(1, Status.DEADLINE_EXCEEDED);
         slow.add(2);
 
-        assertThat(shares(200).values()).containsOnly(50);
+        assertThat(shares(1_000)).extractingByKeys(1, 2).allMatch(calls -> calls <= 15);
+    }
+
+    /** The channel's order of turns is fixed. */
+    @Test
+    void doesNotAvoidAnInstanceThatGetsAllCallsOfAMethodThatFails() {
+        instances = List.of(member(1), member(2));
+        methods = call -> call % 2 == 0 ? "Billing/Pay" : "Billing/Refund";
+        startWithResults();
+        results.put(1, Status.INTERNAL);
+
+        assertThat(shares(200).values()).containsOnly(100);
     }
 
     @Test
-    void ignoresReportsOfErrorsIfAskedTo() {
-        settings = new Loadbalancer(true, true, true, false, false);
+    void findsAFailingInstanceAmongTheCallsOfManyMethods() {
+        instances = List.of(member(1), member(2));
+        methods = call -> "Billing/Method" + call % 11;
+        startWithResults();
+        shares(100);
+        results.put(1, Status.INTERNAL);
+
+        assertThat(shares(1_000).get(1)).isLessThan(30);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void ignoresErrorsIfAskedToForAllServicesOrForThisOne(boolean all) {
+        settings = new Loadbalancer(true, true, true, !all, false, all ? List.of() : List.of("Billing"));
         instances = List.of(reporting(1, SelfReport.FAILING), member(2));
         startWithResults();
         results.put(1, Status.INTERNAL);
@@ -190,12 +215,11 @@ class GossipNameResolverTest {
     void aTrialLastsUntilACallHasEnded() {
         instances = List.of(reporting(1, SelfReport.FAILING), member(2), member(3));
         startWithResults();
-        shares(30);
         results.put(1, Status.UNKNOWN);
-        shares(3);
+        shares(30);
         assertThat(addresses()).hasSize(2);
 
-        // The trial begins at a random time, and the next one may be due five seconds later.
+        // The trial begins at a random time.
         for (int second = 0; second < 21 && addresses().size() == 2; second++) {
             pass(1_000);
         }
@@ -211,29 +235,27 @@ class GossipNameResolverTest {
         startWithResults();
         shares(20);
         results.put(1, Status.UNKNOWN);
+        shares(10);
 
-        assertThat(shares(100)).isEqualTo(Map.of(1, 50, 3, 50));
+        assertThat(shares(100))
+                .as("the worse one is avoided")
+                .extractingByKeys(2, 3)
+                .allMatch(calls -> calls >= 48);
     }
 
-    @ParameterizedTest
-    @ValueSource(booleans = {true, false})
-    void callsUnhealthyInstancesForAWhileIfTheRestCannotCope(boolean failing) {
-        instances = List.of(reporting(1, SelfReport.UNHEALTHY), reporting(2, SelfReport.UNHEALTHY), member(3));
+    @Test
+    void callsAnUnhealthyInstanceForAWhileIfTheRestCannotCope() {
+        instances = List.of(reporting(1, SelfReport.UNHEALTHY), member(2));
         startWithResults();
         shares(50);
 
-        if (failing) {
-            results.put(3, Status.UNAVAILABLE);
-        } else {
-            slow.add(3);
-        }
-        assertThat(shares(8)).containsOnlyKeys(3);
-        assertThat(shares(3)).containsOnlyKeys(1, 2, 3);
+        results.put(2, Status.RESOURCE_EXHAUSTED);
+        assertThat(shares(2)).containsOnlyKeys(2);
+        assertThat(shares(2)).containsOnlyKeys(1, 2);
 
         results.clear();
-        slow.clear();
-        shares(2_000);
-        assertThat(shares(10)).containsOnlyKeys(3);
+        shares(2_100);
+        assertThat(shares(10)).containsOnlyKeys(2);
     }
 
     @Test
@@ -271,8 +293,9 @@ class GossipNameResolverTest {
             InetSocketAddress address = (InetSocketAddress)
                     groups.get(turn++ % groups.size()).getAddresses().get(0);
             int number = address.getAddress().getAddress()[3];
-            ClientStreamTracer attempt = calls.newClientStreamTracer(
-                    ClientStreamTracer.StreamInfo.newBuilder().build(), new Metadata());
+            ClientStreamTracer attempt = calls.tracers(methods.apply(turn))
+                    .newClientStreamTracer(
+                            ClientStreamTracer.StreamInfo.newBuilder().build(), new Metadata());
             attempt.streamCreated(
                     Attributes.newBuilder()
                             .set(Grpc.TRANSPORT_ATTR_REMOTE_ADDR, address)

@@ -1,67 +1,198 @@
 package io.gossip.spring.boot.loadbalancer;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.params.provider.Arguments.arguments;
 
+import io.gossip.spring.boot.discovery.GossipServiceInstance;
 import io.gossip.spring.boot.loadbalancer.internal.BalancedService;
+import io.gossip.spring.boot.loadbalancer.internal.Connectivity;
 import io.gossip.spring.boot.loadbalancer.internal.FakeHosts;
+import io.netty.channel.ConnectTimeoutException;
 import java.io.EOFException;
+import java.io.IOException;
 import java.net.ConnectException;
+import java.net.SocketException;
 import java.net.SocketTimeoutException;
+import java.net.http.HttpConnectTimeoutException;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.springframework.cloud.client.DefaultServiceInstance;
 import org.springframework.cloud.client.ServiceInstance;
 import org.springframework.cloud.client.loadbalancer.CompletionContext;
 import org.springframework.cloud.client.loadbalancer.CompletionContext.Status;
 import org.springframework.cloud.client.loadbalancer.DefaultRequest;
 import org.springframework.cloud.client.loadbalancer.DefaultResponse;
+import org.springframework.cloud.client.loadbalancer.EmptyResponse;
 import org.springframework.cloud.client.loadbalancer.Request;
+import org.springframework.cloud.client.loadbalancer.Response;
 import org.springframework.cloud.client.loadbalancer.ResponseData;
 import org.springframework.http.HttpHeaders;
 import org.springframework.http.HttpStatus;
 import org.springframework.util.LinkedMultiValueMap;
+import org.springframework.web.client.HttpClientErrorException;
+import org.springframework.web.client.HttpServerErrorException;
+import org.springframework.web.server.ResponseStatusException;
 
 class CallResultsTest {
 
-    private final List<ServiceInstance> instances = List.of(FakeHosts.instance(1), FakeHosts.instance(2));
+    private final List<String> probed = new ArrayList<>();
+    private final ServiceInstance member = new GossipServiceInstance(
+            new io.gossip.discovery.ServiceInstance("id", "billing", "10.0.0.1", 8080, false, Map.of(), "node-1"));
     private final FakeHosts hosts = new FakeHosts();
-    private final BalancedService service = hosts.service(hosts.connectivity(true), false, () -> instances);
-    private final CallResults results = new CallResults(service);
+    private final Connectivity connectivity = hosts.connectivity(true);
+    private final List<ServiceInstance> members = List.of(member, FakeHosts.instance(2));
+    private final BalancedService service = hosts.service(connectivity, false, () -> members);
+    private final CallResults calls = new CallResults(service, connectivity, probed::add);
+
+    /** Has the name of Spring Security's exception for an unreachable authorization server. */
+    private static final class ClientAuthorizationException extends RuntimeException {
+
+        private static final long serialVersionUID = 1;
+
+        ClientAuthorizationException(Throwable cause) {
+            super(cause);
+        }
+    }
+
+    static Stream<Arguments> failures() {
+        return Stream.of(
+                arguments(new ConnectException("Connection refused"), true, true),
+                arguments(new IllegalStateException(new IOException(new ConnectException())), true, true),
+                arguments(new ConnectTimeoutException("Netty's, a ConnectException"), false, true),
+                arguments(jdkConnectTimeout(), false, true),
+                arguments(new SocketTimeoutException("Read timed out"), false, true),
+                arguments(new IllegalStateException(new TimeoutException("Reactor's")), false, true),
+                arguments(new SocketException("Connection reset"), false, true),
+                arguments(new IllegalArgumentException("the caller's own"), false, false),
+                arguments(new ClientAuthorizationException(new ConnectException()), false, false),
+                arguments(null, false, false));
+    }
+
+    @ParameterizedTest
+    @MethodSource("failures")
+    void avoidsRefusedInstancesAndProbesUnresponsiveOnes(Throwable failure, boolean avoided, boolean isProbed) {
+        calls.onComplete(failed(failure, new DefaultResponse(member)));
+
+        assertThat(connectivity.isRefusing(member)).isEqualTo(avoided);
+        assertThat(probed).isEqualTo(isProbed ? List.of("node-1") : List.of());
+    }
+
+    @Test
+    void doesNotAvoidAnInstanceThatRedirectsToAClosedPort() {
+        hosts.accepting.add(8080);
+
+        calls.onComplete(failed(new ConnectException(), new DefaultResponse(member)));
+
+        assertThat(connectivity.isRefusing(member)).isFalse();
+    }
+
+    @Test
+    void watchesTheMemberOfACalledInstanceEvenIfTheClientReportsAnotherObject() {
+        ServiceInstance copy = new DefaultServiceInstance("id", "billing", "10.0.0.1", 8080, false);
+
+        calls.onStartRequest(request(), new DefaultResponse(copy));
+
+        assertThat(hosts.watched).containsExactly("node-1");
+    }
+
+    @Test
+    void aResponseEndsTheAvoidanceWithoutAProbe() {
+        calls.onComplete(failed(new ConnectException(), new DefaultResponse(member)));
+        probed.clear();
+
+        calls.onComplete(new CompletionContext<>(Status.SUCCESS, request(), new DefaultResponse(member)));
+
+        assertThat(connectivity.isRefusing(member)).isFalse();
+        assertThat(probed).isEmpty();
+    }
+
+    @Test
+    void avoidsAnInstanceOfAnotherRegistryWithoutAProbe() {
+        ServiceInstance other = new DefaultServiceInstance("id", "billing", "10.0.0.9", 8080, false);
+
+        calls.onComplete(failed(new ConnectException(), new DefaultResponse(other)));
+
+        assertThat(connectivity.isRefusing(other)).isTrue();
+        assertThat(connectivity.isRefusing(member)).isFalse();
+        assertThat(probed).isEmpty();
+    }
+
+    @Test
+    void learnsNothingFromACallWithoutAnInstance() {
+        calls.onComplete(failed(new ConnectException(), null));
+        calls.onComplete(failed(new ConnectException(), new EmptyResponse()));
+        calls.onComplete(new CompletionContext<>(Status.DISCARD, request(), new EmptyResponse()));
+
+        assertThat(probed).isEmpty();
+    }
+
+    @Test
+    void toleratesCyclicCauses() {
+        Exception one = new Exception();
+        one.initCause(new Exception(one));
+
+        assertThat(CallFailure.of(one)).isEqualTo(CallFailure.UNRELATED);
+    }
 
     static Stream<Arguments> endings() {
         return Stream.of(
-                Arguments.of(HttpStatus.SERVICE_UNAVAILABLE, true),
-                Arguments.of(new SocketTimeoutException(), true),
-                Arguments.of(new EOFException(), true),
-                Arguments.of(HttpStatus.TOO_MANY_REQUESTS, false),
-                Arguments.of(new ConnectException(), false),
-                Arguments.of(new IllegalStateException(), false));
+                arguments(HttpStatus.SERVICE_UNAVAILABLE, true),
+                arguments(new SocketTimeoutException(), true),
+                arguments(new EOFException(), true),
+                arguments(new IllegalStateException("what a filter has made of an answer"), true),
+                arguments(new HttpServerErrorException(HttpStatus.BAD_GATEWAY), true),
+                arguments(new HttpClientErrorException(HttpStatus.NOT_FOUND), false),
+                arguments(new ResponseStatusException(HttpStatus.CONFLICT), false),
+                arguments(HttpStatus.TOO_MANY_REQUESTS, false),
+                arguments(HttpStatus.NOT_IMPLEMENTED, false),
+                arguments(HttpStatus.HTTP_VERSION_NOT_SUPPORTED, false),
+                arguments(new ConnectException(), false));
     }
 
     @ParameterizedTest
     @MethodSource("endings")
     void serverErrorsTimeoutsAndBrokenConnectionsMakeAnInstanceSick(Object ending, boolean sick) {
-        service.turns(() -> 0, false);
+        service.startMovingCalls();
 
         for (int round = 0; round < 10; round++) {
-            call(instances.get(0), HttpStatus.OK);
-            call(instances.get(1), ending);
+            call(members.get(1), HttpStatus.OK);
+            call(member, ending);
         }
 
-        assertThat(service.isSick(instances.get(1))).isEqualTo(sick);
+        assertThat(service.isSick(member)).isEqualTo(sick);
     }
 
     private void call(ServiceInstance instance, Object ending) {
-        Request<Object> request = new DefaultRequest<>();
+        Request<Object> request = request();
         DefaultResponse chosen = new DefaultResponse(instance);
-        results.onStartRequest(request, chosen);
+        calls.onStartRequest(request, chosen);
         if (ending instanceof HttpStatus status) {
             Object response = new ResponseData(status, new HttpHeaders(), new LinkedMultiValueMap<>(), null);
-            results.onComplete(new CompletionContext<>(Status.SUCCESS, request, chosen, response));
+            calls.onComplete(new CompletionContext<>(Status.SUCCESS, request, chosen, response));
         } else {
-            results.onComplete(new CompletionContext<>(Status.FAILED, (Throwable) ending, request, chosen));
+            calls.onComplete(new CompletionContext<>(Status.FAILED, (Throwable) ending, request, chosen));
         }
+    }
+
+    /** The exception that the JDK's client throws. */
+    private static Throwable jdkConnectTimeout() {
+        return new HttpConnectTimeoutException("HTTP connect timed out")
+                .initCause(new ConnectException("HTTP connect timed out"));
+    }
+
+    private static CompletionContext<Object, ServiceInstance, Object> failed(
+            Throwable failure, Response<ServiceInstance> chosen) {
+        return new CompletionContext<>(Status.FAILED, failure, request(), chosen);
+    }
+
+    private static Request<Object> request() {
+        return new DefaultRequest<>(new Object());
     }
 }

@@ -2,6 +2,7 @@ package io.gossip.spring.boot.loadbalancer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
+import static org.mockito.Mockito.mockStatic;
 
 import io.gossip.GossipNode;
 import io.gossip.discovery.ServiceCatalog;
@@ -20,8 +21,10 @@ import io.gossip.spring.boot.discovery.GossipDiscoveryEventsAutoConfiguration;
 import io.gossip.spring.boot.discovery.Registries;
 import io.gossip.spring.boot.discovery.UnionDiscoveryClient;
 import io.gossip.spring.boot.internal.SelfReport;
+import io.gossip.spring.boot.internal.SpringCloudWorkarounds;
 import io.gossip.spring.boot.loadbalancer.internal.BalancedServices;
 import io.gossip.spring.boot.loadbalancer.internal.FakeHosts;
+import io.gossip.spring.boot.loadbalancer.retry.GossipRetryAutoConfiguration;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.net.ConnectException;
 import java.util.List;
@@ -54,6 +57,7 @@ import org.springframework.cloud.loadbalancer.config.LoadBalancerCacheAutoConfig
 import org.springframework.cloud.loadbalancer.config.LoadBalancerZoneConfig;
 import org.springframework.cloud.loadbalancer.core.CachingServiceInstanceListSupplier;
 import org.springframework.cloud.loadbalancer.core.ReactorServiceInstanceLoadBalancer;
+import org.springframework.cloud.loadbalancer.core.RoundRobinLoadBalancer;
 import org.springframework.cloud.loadbalancer.core.SameInstancePreferenceServiceInstanceListSupplier;
 import org.springframework.cloud.loadbalancer.core.ServiceInstanceListSupplier;
 import org.springframework.cloud.loadbalancer.core.ZonePreferenceServiceInstanceListSupplier;
@@ -125,9 +129,28 @@ class GossipLoadBalancerAutoConfigurationTest {
     }
 
     @Test
+    void theDefaultLoadBalancerNeedsNoPrivateFieldOfSpringCloud() {
+        runner.withConfiguration(AutoConfigurations.of(GossipRetryAutoConfiguration.class))
+                .run(context -> {
+                    offer(context, inZone("z1", 1));
+                    try (var workarounds = mockStatic(SpringCloudWorkarounds.class)) {
+                        assertThat(context.getBean(LoadBalancerClientFactory.class)
+                                        .getInstance("billing"))
+                                .isInstanceOf(RoundRobinLoadBalancer.class)
+                                .isNotExactlyInstanceOf(RoundRobinLoadBalancer.class);
+                        await().pollInSameThread().until(() -> choose(context) != null);
+
+                        workarounds.verifyNoInteractions();
+                    }
+                });
+    }
+
+    @Test
     void learningFromCallsCanBeDisabled() {
         runner.withPropertyValues("gossip.loadbalancer.learn-from-calls=false")
-                .run(context -> assertThat(context).hasNotFailed().doesNotHaveBean(LoadBalancerLifecycle.class));
+                .run(context -> assertThat(context.getBean(LoadBalancerClientFactory.class)
+                                .getInstances("billing", LoadBalancerLifecycle.class))
+                        .isEmpty());
     }
 
     @ParameterizedTest
@@ -378,7 +401,7 @@ class GossipLoadBalancerAutoConfigurationTest {
                 new DefaultRequest<>(new Object()),
                 new DefaultResponse(instance));
         context.getBean(LoadBalancerClientFactory.class)
-                .getInstances("billing", CallOutcomes.class)
+                .getInstances("billing", CallResults.class)
                 .values()
                 .forEach(outcomes -> outcomes.onComplete(call));
     }

@@ -2,6 +2,7 @@ package io.gossip.spring.boot.registry;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gossip.spring.boot.internal.Outcome;
 import io.gossip.spring.boot.internal.SelfReport;
 import io.gossip.spring.boot.internal.ServedCalls;
 import java.time.Duration;
@@ -52,14 +53,14 @@ class ReporterTest {
     void fiveErrorsInARowAreReportedAtOnceUntilACallSucceeds() {
         reporter.watchCalls(calls);
         fail(4);
-        calls.succeeded();
+        calls.record(Outcome.SUCCEEDED);
         fail(4);
         assertThat(reports).hasSize(1);
 
         fail(1);
         assertThat(report().failing()).isTrue();
 
-        calls.succeeded();
+        calls.record(Outcome.SUCCEEDED);
         pass(1_000);
         assertThat(report().failing()).isFalse();
         assertThat(timer.tasks).isEmpty();
@@ -110,9 +111,9 @@ class ReporterTest {
         Random random = new Random(1);
         for (int call = 0; call < 360_000; call++) {
             if (random.nextDouble() < share) {
-                calls.failed();
+                calls.record(Outcome.FAILED);
             } else {
-                calls.succeeded();
+                calls.record(Outcome.SUCCEEDED);
             }
             pass(10);
         }
@@ -126,7 +127,7 @@ class ReporterTest {
     void afterTenCalmMinutesFiveErrorsSufficeAgain() {
         reporter.watchCalls(calls);
         fail(5);
-        calls.succeeded();
+        calls.record(Outcome.SUCCEEDED);
         pass(1_000);
         fail(5);
         assertThat(report().failing()).isFalse();
@@ -196,7 +197,7 @@ class ReporterTest {
 
     private void fail(int times) {
         for (int i = 0; i < times; i++) {
-            calls.failed();
+            calls.record(Outcome.FAILED);
         }
         pass(0);
     }

@@ -14,7 +14,6 @@ public record Address(String host, int port) {
     /**
      * Where calls to an instance go.
      *
-     * @param instance an instance of any registry
      * @return its address, with the default port of its scheme if it names none
      */
     public static Address of(ServiceInstance instance) {

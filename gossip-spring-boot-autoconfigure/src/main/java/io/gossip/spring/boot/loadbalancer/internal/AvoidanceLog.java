@@ -2,6 +2,7 @@ package io.gossip.spring.boot.loadbalancer.internal;
 
 import io.gossip.runtime.Printable;
 import io.gossip.spring.boot.internal.AvoidedInstances.Avoided;
+import io.gossip.spring.boot.loadbalancer.internal.sickness.Trouble;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
@@ -16,15 +17,21 @@ import org.slf4j.event.Level;
  *
  * @param service the name of the service
  * @param avoided the instances
- * @param paused whether there is a {@link Pause}
+ * @param paused the troubles for which instances are not avoided, because that has not paid
  */
-record AvoidanceLog(String service, Map<Address, Avoided> avoided, boolean paused) {
+public record AvoidanceLog(String service, Map<Address, Avoided> avoided, Set<Trouble> paused) {
 
     private static final Logger log = LoggerFactory.getLogger("io.gossip.spring.boot.loadbalancer");
 
     private static final Set<String> ENDED = Set.of(Reason.REFUSING.label(), Reason.SUSPECTED.label());
 
-    AvoidanceLog with(Map<Address, Reason> reasons, boolean paused) {
+    public static void writeSpreading(String service) {
+        log.info(
+                "Calling {} in all zones for a while: its instances in this zone fail, hang or are full",
+                Printable.of(service));
+    }
+
+    AvoidanceLog with(Map<Address, Reason> reasons, Set<Trouble> paused) {
         Map<Address, Avoided> next = new HashMap<>();
         reasons.forEach((address, reason) -> {
             Avoided before = avoided.get(address);
@@ -36,12 +43,13 @@ record AvoidanceLog(String service, Map<Address, Avoided> avoided, boolean pause
 
     /** @param removed matches instances that the service no longer has, which do not return */
     void writeChangesSince(AvoidanceLog before, Predicate<Address> removed) {
-        if (paused && !before.paused) {
-            log.warn(
-                    "Calling all instances of {} for a while, even sick ones: the others fail or are slow too, and may"
-                            + " be overloaded",
-                    Printable.of(service));
-        }
+        paused.stream()
+                .filter(trouble -> !before.paused.contains(trouble))
+                .forEach(trouble -> log.warn(
+                        "Calling the {} instances of {} for a while: avoiding them loses more calls than it saves, or"
+                                + " makes queues grow at the others",
+                        Reason.valueOf(trouble.name()).label(),
+                        Printable.of(service)));
         avoided.forEach((address, now) -> {
             if (!before.avoided.containsKey(address)) {
                 // Instances end all the time, and calls do not suffer from that.

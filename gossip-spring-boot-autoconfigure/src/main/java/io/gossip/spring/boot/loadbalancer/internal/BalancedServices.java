@@ -2,11 +2,13 @@ package io.gossip.spring.boot.loadbalancer.internal;
 
 import io.gossip.spring.boot.GossipProperties;
 import io.gossip.spring.boot.internal.AvoidedInstances;
+import io.gossip.spring.boot.loadbalancer.internal.sickness.Judge;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
@@ -19,28 +21,21 @@ public final class BalancedServices implements AvoidedInstances {
     private final Map<String, BalancedService> services = new ConcurrentHashMap<>();
     private final List<Consumer<BalancedService>> listeners = new ArrayList<>();
 
-    /**
-     * Creates the object without any service.
-     *
-     * @param settings what to avoid
-     * @param connectivity knows which instances refuse connections
-     * @param members returns the instances of a service that members of the cluster offer
-     * @param nanoTime the clock
-     */
+    /** @param members returns the instances of a service that members of the cluster offer */
     public BalancedServices(
             GossipProperties.Loadbalancer settings,
             Connectivity connectivity,
             Function<String, List<ServiceInstance>> members,
             LongSupplier nanoTime) {
-        this.create = name -> new BalancedService(name, settings, connectivity, () -> members.apply(name), nanoTime);
+        this.create = name -> new BalancedService(
+                name,
+                settings,
+                connectivity,
+                () -> members.apply(name),
+                new Judge<>(nanoTime, () -> ThreadLocalRandom.current().nextDouble()));
     }
 
-    /**
-     * Finds or creates a service.
-     *
-     * @param name the name of its load balancer
-     * @return always the same object for a name
-     */
+    /** Finds or creates a service. */
     public synchronized BalancedService of(String name) {
         BalancedService service = services.get(name);
         if (service == null) {

@@ -44,11 +44,7 @@ public final class ConnectionTests {
 
     private final boolean loopbackOnly;
 
-    /**
-     * Creates the object; threads exist only while there are tests.
-     *
-     * @param loopbackOnly true in an application's tests, which make up the addresses of other hosts
-     */
+    /** @param loopbackOnly true in an application's tests, which make up the addresses of other hosts */
     public ConnectionTests(boolean loopbackOnly) {
         this.loopbackOnly = loopbackOnly;
     }

@@ -42,14 +42,7 @@ public final class Connectivity {
     private final RefusedInstances refused;
     private final Map<Address, Accepted> accepted = new ConcurrentHashMap<>();
 
-    /**
-     * Creates the object without any knowledge.
-     *
-     * @param avoids whether to remember refusals, so that calls avoid such instances
-     * @param processes knows whether the processes of members are running
-     * @param tests tests whether an address accepts connections
-     * @param nanoTime the clock
-     */
+    /** @param avoids whether to remember refusals, so that calls avoid such instances */
     public Connectivity(
             boolean avoids,
             ProcessWatch processes,
@@ -62,12 +55,7 @@ public final class Connectivity {
         this.refused = new RefusedInstances(nanoTime);
     }
 
-    /**
-     * Whether an instance has recently refused a connection, or its process has ended. Takes no lock.
-     *
-     * @param instance an instance of any registry
-     * @return true if calls should avoid it
-     */
+    /** Whether an instance has recently refused a connection, or its process has ended. Takes no lock. */
     public boolean isRefusing(ServiceInstance instance) {
         return avoids
                 && (refused.isAvoided(instance)
@@ -82,7 +70,6 @@ public final class Connectivity {
     /**
      * Whether there is a doubt that an instance accepts connections, and a test can remove it.
      *
-     * @param instance an instance of any registry
      * @return false if it has just answered, or has answered at any time and its process is known to be running
      */
     public boolean needsTest(ServiceInstance instance) {
@@ -96,7 +83,6 @@ public final class Connectivity {
     /**
      * Tests whether an instance accepts connections, and remembers it if it does.
      *
-     * @param instance an instance of any registry
      * @return completes normally within half a second
      */
     public CompletableFuture<Result> test(ServiceInstance instance) {
@@ -115,7 +101,6 @@ public final class Connectivity {
      * Tests an instance after a client has reported a refused connection, and avoids it unless it accepts. No answer
      * confirms the report, because Windows takes two seconds to report a refusal.
      *
-     * @param instance the instance that the call was sent to
      * @return whether it was this instance that refused; completes normally within half a second
      */
     public CompletableFuture<Boolean> confirmRefusal(ServiceInstance instance) {
@@ -128,22 +113,14 @@ public final class Connectivity {
         });
     }
 
-    /**
-     * Records that an instance is called, so that its process is watched.
-     *
-     * @param instance an instance of any registry
-     */
+    /** Records that an instance is called, so that its process is watched. */
     public void called(ServiceInstance instance) {
         if (instance instanceof GossipServiceInstance ours) {
             processes.keep(ours.member());
         }
     }
 
-    /**
-     * Records an answer of an instance, even an error.
-     *
-     * @param instance an instance of any registry
-     */
+    /** Records an answer of an instance, even an error. */
     public void answered(ServiceInstance instance) {
         refused.remove(instance);
         Address address = Address.of(instance);
@@ -153,11 +130,7 @@ public final class Connectivity {
         }
     }
 
-    /**
-     * Records that a call got no answer, so that earlier answers no longer count.
-     *
-     * @param instance an instance of any registry
-     */
+    /** Records that a call got no answer, so that earlier answers no longer count. */
     public void callFailed(ServiceInstance instance) {
         accepted.remove(Address.of(instance));
     }

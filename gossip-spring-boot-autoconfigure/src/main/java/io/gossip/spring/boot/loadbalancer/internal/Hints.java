@@ -16,11 +16,7 @@ public final class Hints {
 
     private final LoadBalancerProperties properties;
 
-    /**
-     * Creates the reader for one service.
-     *
-     * @param properties name the header that carries a hint; null for the defaults
-     */
+    /** @param properties name the header that carries a hint; null for the defaults */
     public Hints(@Nullable LoadBalancerProperties properties) {
         this.properties = properties != null ? properties : new LoadBalancerProperties();
     }
@@ -28,7 +24,6 @@ public final class Hints {
     /**
      * The hint of an instance.
      *
-     * @param instance an instance of any registry
      * @return empty if it has none
      */
     public static String of(ServiceInstance instance) {
@@ -40,11 +35,10 @@ public final class Hints {
     /**
      * The hint of a call: its header, or else the one that is configured for the service.
      *
-     * @param request the call
      * @return null if it has none
      */
     public @Nullable String of(@Nullable Request<?> request) {
-        RequestData call = Requests.dataOf(request);
+        RequestData call = Attempts.dataOf(request);
         HttpHeaders headers = call == null ? null : call.getHeaders();
         String hint = headers == null ? null : headers.getFirst(properties.getHintHeaderName());
         if (!StringUtils.hasText(hint)
@@ -55,13 +49,7 @@ public final class Hints {
         return StringUtils.hasText(hint) ? hint : null;
     }
 
-    /**
-     * Whether an instance takes only calls that ask for it, and this call does not.
-     *
-     * @param instance an instance of any registry
-     * @param request the call
-     * @return true if the call should go elsewhere
-     */
+    /** Whether an instance takes only calls that ask for it, and this call does not. */
     public boolean bars(ServiceInstance instance, @Nullable Request<?> request) {
         return SelfReport.isHintedOnly(instance) && !of(instance).equals(of(request));
     }

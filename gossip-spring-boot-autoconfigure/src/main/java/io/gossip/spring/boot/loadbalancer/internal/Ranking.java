@@ -27,12 +27,6 @@ public final class Ranking {
     private final Predicate<ServiceInstance> unwell;
     private final Set<Address> tried;
 
-    /**
-     * Creates the ranking for first attempts.
-     *
-     * @param refusing matches instances that refuse connections or whose process has ended
-     * @param suspected matches instances that the cluster suspects
-     */
     public Ranking(Predicate<ServiceInstance> refusing, Predicate<ServiceInstance> suspected) {
         this(any -> false, Set.of(), refusing, suspected, any -> false);
     }
@@ -50,7 +44,7 @@ public final class Ranking {
         this.unwell = unwell;
     }
 
-    Ranking withUnwell(Predicate<ServiceInstance> unwell) {
+    public Ranking withUnwell(Predicate<ServiceInstance> unwell) {
         return new Ranking(barred, tried, refusing, suspected, unwell);
     }
 
@@ -58,7 +52,6 @@ public final class Ranking {
      * The ranking for one call.
      *
      * @param barred matches instances that take only calls that ask for them, which this one does not
-     * @return an immutable ranking
      */
     public Ranking barring(Predicate<ServiceInstance> barred) {
         return new Ranking(barred, tried, refusing, suspected, unwell);
@@ -68,7 +61,6 @@ public final class Ranking {
      * The ranking for the next attempt of a call.
      *
      * @param tried the instances that the call has been sent to
-     * @return an immutable ranking
      */
     public Ranking after(Set<Address> tried) {
         return tried.isEmpty() ? this : new Ranking(barred, Set.copyOf(tried), refusing, suspected, unwell);
@@ -77,7 +69,6 @@ public final class Ranking {
     /**
      * Selects the best instances. Allocates nothing if none is left out.
      *
-     * @param all the instances to select from
      * @return empty only if {@code all} is
      */
     public List<ServiceInstance> best(List<ServiceInstance> all) {
@@ -89,12 +80,7 @@ public final class Ranking {
         return tried.isEmpty() ? PreferredInstances.of(reachable, suspected) : without(suspected, reachable);
     }
 
-    /**
-     * Whether anything speaks against an instance.
-     *
-     * @param instance an instance of the service
-     * @return false if no other instance can be better
-     */
+    /** Whether anything speaks against an instance. */
     public boolean avoids(ServiceInstance instance) {
         return rulesOut(instance) || suspected.test(instance) || unwell.test(instance);
     }
@@ -102,10 +88,6 @@ public final class Ranking {
     /**
      * Whether an instance passes when it is its turn, apart from being unwell. On the first attempt a suspicion counts
      * only if enough other instances are offered: the instance may be alive and hold the caller's session.
-     *
-     * @param instance the instance whose turn it is
-     * @param offered the instances that the suppliers offer for the call
-     * @return true to look for a better one
      */
     public boolean overrules(ServiceInstance instance, List<ServiceInstance> offered) {
         return rulesOut(instance)
@@ -117,12 +99,7 @@ public final class Ranking {
         return barred.test(instance) || hasTried(instance) || refusing.test(instance);
     }
 
-    /**
-     * Whether the call has been sent to an instance.
-     *
-     * @param instance an instance of the service
-     * @return false for a first attempt
-     */
+    /** Whether the call has been sent to an instance. */
     public boolean hasTried(ServiceInstance instance) {
         return !tried.isEmpty() && tried.contains(Address.of(instance));
     }

@@ -25,11 +25,7 @@ public enum Reason {
         return explanation;
     }
 
-    /**
-     * The name in meters and on the endpoint.
-     *
-     * @return one word in lower case
-     */
+    /** The name in meters and on the endpoint. */
     public String label() {
         return name().toLowerCase(Locale.ROOT);
     }

@@ -103,6 +103,11 @@ public final class GossipRetryAutoConfiguration {
         RetryGatewayFilter gossipRetryGatewayFilter(RefusedCalls calls) {
             return new RetryGatewayFilter(calls);
         }
+
+        @Bean
+        RetryGatewayFilter.End gossipGatewayCallEndFilter() {
+            return new RetryGatewayFilter.End();
+        }
     }
 
     @Configuration(proxyBeanMethods = false)

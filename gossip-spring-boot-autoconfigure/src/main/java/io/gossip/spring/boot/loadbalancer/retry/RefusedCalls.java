@@ -1,14 +1,10 @@
 package io.gossip.spring.boot.loadbalancer.retry;
 
-import io.gossip.spring.boot.internal.NonBlockingThreads;
 import io.gossip.spring.boot.loadbalancer.CallFailure;
+import io.gossip.spring.boot.loadbalancer.internal.Attempts;
 import io.gossip.spring.boot.loadbalancer.internal.Connectivity;
-import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
-import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Mono;
-import reactor.core.scheduler.Schedulers;
-import reactor.util.context.ContextView;
 import reactor.util.retry.Retry;
 
 /**
@@ -18,14 +14,10 @@ import reactor.util.retry.Retry;
  * <p>Other calls are never repeated, because no client proves that it has sent nothing. Clients retry and follow
  * redirects by themselves, and report only their last failure.
  *
- * <p>The load balancer looks up the {@link Attempts} of the current call here. Blocking clients call it on the thread
- * of the call, reactive clients within the Reactor context of the call.
+ * <p>The load balancer finds the {@link Attempts} of a blocking call on its thread, and those of a reactive one among the
+ * attributes of its request.
  */
 final class RefusedCalls {
-
-    /** Not static, because each application context has its own. */
-    @SuppressWarnings("ThreadLocalUsage")
-    private final ThreadLocal<@Nullable Attempts> ofThread = new ThreadLocal<>();
 
     private final Connectivity connectivity;
 
@@ -40,8 +32,8 @@ final class RefusedCalls {
     }
 
     <T, E extends Exception> T repeat(Attempts attempts, BooleanSupplier bodyIsIntact, Call<T, E> call) throws E {
-        Attempts outer = ofThread.get();
-        ofThread.set(attempts);
+        Attempts outer = Attempts.ofThread();
+        Attempts.setOfThread(attempts);
         try {
             while (true) {
                 try {
@@ -54,51 +46,25 @@ final class RefusedCalls {
                 }
             }
         } finally {
-            if (outer == null) {
-                ofThread.remove();
-            } else {
-                ofThread.set(outer);
-            }
+            Attempts.setOfThread(outer);
         }
     }
 
     <T> Mono<T> repeat(Attempts attempts, BooleanSupplier bodyIsIntact, Mono<T> call) {
         return call.retryWhen(Retry.from(failures ->
-                        failures.concatMap(failed -> mayRepeat(attempts, bodyIsIntact, failed.failure())
-                                .flatMap(allowed -> allowed ? Mono.just(failed) : Mono.error(failed.failure())))))
-                .contextWrite(context -> context.put(Attempts.class, attempts));
+                failures.concatMap(failed -> mayRepeat(attempts, bodyIsIntact, failed.failure())
+                        .flatMap(allowed -> allowed ? Mono.just(failed) : Mono.error(failed.failure())))));
     }
 
     /** Never fails, so that the caller gets the failure of its call. */
     private Mono<Boolean> mayRepeat(Attempts attempts, BooleanSupplier bodyIsIntact, Throwable failure) {
         return CallFailure.of(failure) == CallFailure.REFUSED && bodyIsIntact.getAsBoolean()
                 ? attempts.lastIfRepeatable()
-                        .flatMap(last -> await(connectivity.confirmRefusal(last)))
+                        .flatMap(last -> Attempts.await(connectivity.confirmRefusal(last)))
                         .filter(refused -> refused)
                         .doOnNext(refused -> attempts.repeat())
                         .defaultIfEmpty(false)
                         .onErrorReturn(false)
                 : Mono.just(false);
-    }
-
-    /**
-     * Waits for a connection test. The call stays on its thread if that may block, because later filters may read
-     * thread-local values, such as the current user.
-     */
-    static <T> Mono<T> await(CompletableFuture<T> test) {
-        return NonBlockingThreads.includeCurrent()
-                ? Mono.fromFuture(test, true).publishOn(Schedulers.parallel())
-                : Mono.just(test.join());
-    }
-
-    /** The attempts of the blocking call on this thread. */
-    @Nullable
-    Attempts ofThread() {
-        return ofThread.get();
-    }
-
-    /** The attempts of the reactive call with this context. */
-    static @Nullable Attempts of(ContextView context) {
-        return context.getOrDefault(Attempts.class, null);
     }
 }

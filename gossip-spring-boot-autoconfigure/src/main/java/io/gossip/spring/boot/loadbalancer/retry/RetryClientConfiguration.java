@@ -2,7 +2,8 @@ package io.gossip.spring.boot.loadbalancer.retry;
 
 import io.gossip.internal.Internal;
 import io.gossip.spring.boot.loadbalancer.internal.Ranking;
-import org.springframework.beans.factory.BeanFactory;
+import io.gossip.spring.boot.loadbalancer.internal.choice.BalancerWrapper;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
@@ -17,7 +18,8 @@ import org.springframework.context.annotation.Configuration;
 public class RetryClientConfiguration {
 
     @Bean
-    static BalancerWrapper gossipBalancerWrapper(BeanFactory beans) {
-        return new BalancerWrapper(beans);
+    static BalancerWrapper gossipBalancerWrapper(ConfigurableListableBeanFactory beans) {
+        return new BalancerWrapper(
+                beans, () -> beans.getBeanProvider(RefusedCalls.class).getIfAvailable() != null);
     }
 }

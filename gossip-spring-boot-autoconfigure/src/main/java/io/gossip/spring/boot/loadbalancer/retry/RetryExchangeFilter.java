@@ -1,5 +1,7 @@
 package io.gossip.spring.boot.loadbalancer.retry;
 
+import io.gossip.spring.boot.internal.Outcome;
+import io.gossip.spring.boot.loadbalancer.internal.Attempts;
 import jakarta.annotation.Priority;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.springframework.beans.factory.ObjectProvider;
@@ -35,22 +37,43 @@ final class RetryExchangeFilter implements LoadBalancedExchangeFilterFunction {
     public Mono<ClientResponse> filter(ClientRequest request, ExchangeFunction next) {
         return Mono.defer(() -> {
             AtomicBoolean asked = new AtomicBoolean();
+            Attempts attempts = new Attempts(request.method().name());
             return calls.repeat(
-                    new Attempts(request.method().name()),
-                    () -> !asked.get(),
-                    balancer.obtain().filter(watchBody(request, asked), next));
+                            attempts,
+                            () -> !asked.get(),
+                            balancer.obtain().filter(watch(request, attempts, asked), next))
+                    .map(response -> attempts.awaitsBody() ? watch(response, attempts) : response)
+                    // Operators also cancel once they have the response, and then read its body.
+                    .doOnCancel(() -> {
+                        if (!attempts.awaitsBody()) {
+                            attempts.end(Outcome.ABANDONED);
+                        }
+                    });
         });
     }
 
     @SuppressWarnings("ReferenceEquality") // all requests without a body share one inserter
-    private static ClientRequest watchBody(ClientRequest request, AtomicBoolean asked) {
-        return request.body() == BodyInserters.empty()
-                ? request
-                : ClientRequest.from(request)
-                        .body((message, context) -> {
-                            asked.set(true);
-                            return request.body().insert(message, context);
-                        })
-                        .build();
+    private static ClientRequest watch(ClientRequest request, Attempts attempts, AtomicBoolean asked) {
+        ClientRequest.Builder watched = ClientRequest.from(request).attribute(Attempts.ATTRIBUTE, attempts);
+        if (request.body() != BodyInserters.empty()) {
+            watched.body((message, context) -> {
+                asked.set(true);
+                return request.body().insert(message, context);
+            });
+        }
+        return watched.build();
+    }
+
+    /** A copy of a response would lose what a filter of the application has overridden. */
+    private static ClientResponse watch(ClientResponse response, Attempts attempts) {
+        if (!response.getClass().getSimpleName().equals("DefaultClientResponse")) {
+            attempts.end(Outcome.SUCCEEDED);
+            return response;
+        }
+        return response.mutate()
+                .body(body -> body.doOnError(broken -> attempts.end(Outcome.FAILED))
+                        .doOnComplete(() -> attempts.end(Outcome.SUCCEEDED))
+                        .doOnCancel(() -> attempts.end(Outcome.SUCCEEDED)))
+                .build();
     }
 }

@@ -3,10 +3,14 @@ package io.gossip.spring.boot.loadbalancer.retry;
 import static org.springframework.cloud.gateway.support.ServerWebExchangeUtils.GATEWAY_REQUEST_URL_ATTR;
 import static org.springframework.cloud.gateway.support.ServerWebExchangeUtils.GATEWAY_SCHEME_PREFIX_ATTR;
 
+import io.gossip.spring.boot.internal.Outcome;
+import io.gossip.spring.boot.loadbalancer.CallFailure;
+import io.gossip.spring.boot.loadbalancer.internal.Attempts;
 import java.net.URI;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.springframework.cloud.gateway.filter.GatewayFilterChain;
 import org.springframework.cloud.gateway.filter.GlobalFilter;
+import org.springframework.cloud.gateway.filter.NettyWriteResponseFilter;
 import org.springframework.cloud.gateway.filter.ReactiveLoadBalancerClientFilter;
 import org.springframework.cloud.gateway.support.ServerWebExchangeUtils;
 import org.springframework.core.Ordered;
@@ -14,6 +18,7 @@ import org.springframework.core.io.buffer.DataBuffer;
 import org.springframework.http.server.reactive.ServerHttpRequest;
 import org.springframework.http.server.reactive.ServerHttpRequestDecorator;
 import org.springframework.web.server.ServerWebExchange;
+import org.springframework.web.util.DisconnectedClientHelper;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
@@ -45,11 +50,11 @@ final class RetryGatewayFilter implements GlobalFilter, Ordered {
         }
         AtomicBoolean read = new AtomicBoolean();
         ServerWebExchange watched = exchange.mutate()
-                .request(new WatchedBody(exchange.getRequest(), read))
+                .request(new WatchedRequest(exchange.getRequest(), read))
                 .build();
         Attempts attempts = (Attempts) exchange.getAttributes()
                 .computeIfAbsent(
-                        Attempts.class.getName(),
+                        Attempts.ATTRIBUTE,
                         name -> Attempts.onAnyThread(
                                 exchange.getRequest().getMethod().name()));
         return calls.repeat(
@@ -60,11 +65,41 @@ final class RetryGatewayFilter implements GlobalFilter, Ordered {
                 }));
     }
 
-    private static final class WatchedBody extends ServerHttpRequestDecorator {
+    /** Runs around the filter that copies the body of the answer, which is after the load balancer has finished. */
+    static final class End implements GlobalFilter, Ordered {
+
+        @Override
+        public int getOrder() {
+            return NettyWriteResponseFilter.WRITE_RESPONSE_FILTER_ORDER - 1;
+        }
+
+        @Override
+        public Mono<Void> filter(ServerWebExchange exchange, GatewayFilterChain chain) {
+            return chain.filter(exchange)
+                    .doOnSuccess(done -> end(exchange, Outcome.SUCCEEDED))
+                    .doOnError(e -> end(exchange, brokeOff(e) ? Outcome.FAILED : Outcome.ABANDONED))
+                    .doOnCancel(() -> end(exchange, Outcome.ABANDONED));
+        }
+
+        private static boolean brokeOff(Throwable failure) {
+            return CallFailure.of(failure) == CallFailure.BROKEN
+                    && !DisconnectedClientHelper.isClientDisconnectedException(failure);
+        }
+
+        private static void end(ServerWebExchange exchange, Outcome outcome) {
+            if (exchange.getAttribute(Attempts.ATTRIBUTE) instanceof Attempts attempts) {
+                boolean answered =
+                        outcome == Outcome.ABANDONED && exchange.getResponse().isCommitted();
+                attempts.end(answered ? Outcome.SUCCEEDED : outcome);
+            }
+        }
+    }
+
+    private static final class WatchedRequest extends ServerHttpRequestDecorator {
 
         private final AtomicBoolean read;
 
-        WatchedBody(ServerHttpRequest request, AtomicBoolean read) {
+        WatchedRequest(ServerHttpRequest request, AtomicBoolean read) {
             super(request);
             this.read = read;
         }

@@ -1,12 +1,18 @@
 package io.gossip.spring.boot.loadbalancer.retry;
 
+import io.gossip.spring.boot.internal.Outcome;
+import io.gossip.spring.boot.loadbalancer.internal.Attempts;
+import java.io.InputStream;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.BeanPostProcessor;
+import org.springframework.cloud.gateway.server.mvc.common.MvcUtils;
 import org.springframework.cloud.gateway.server.mvc.config.RouteProperties;
 import org.springframework.cloud.gateway.server.mvc.handler.HandlerFunctionDefinition;
+import org.springframework.web.context.request.RequestAttributes;
+import org.springframework.web.context.request.RequestContextHolder;
 import org.springframework.web.servlet.function.HandlerFilterFunction;
 import org.springframework.web.servlet.function.HandlerFunction;
 import org.springframework.web.servlet.function.ServerRequest;
@@ -19,6 +25,8 @@ import org.springframework.web.servlet.function.ServerResponse;
  */
 final class RetryHandlerFilter implements HandlerFilterFunction<ServerResponse, ServerResponse> {
 
+    private static final String BODY = MvcUtils.CLIENT_RESPONSE_INPUT_STREAM_ATTR;
+
     private final RefusedCalls calls;
 
     RetryHandlerFilter(RefusedCalls calls) {
@@ -28,12 +36,23 @@ final class RetryHandlerFilter implements HandlerFilterFunction<ServerResponse, 
     @Override
     public ServerResponse filter(ServerRequest request, HandlerFunction<ServerResponse> next) throws Exception {
         boolean empty = request.servletRequest().getInputStream().isFinished();
-        Attempts attempts = (Attempts) request.servletRequest().getAttribute(Attempts.class.getName());
-        if (attempts == null) {
-            attempts = new Attempts(request.method().name());
-            request.servletRequest().setAttribute(Attempts.class.getName(), attempts);
+        Attempts attempts = request.servletRequest().getAttribute(Attempts.ATTRIBUTE) instanceof Attempts earlier
+                ? earlier
+                : new Attempts(request.method().name());
+        request.servletRequest().setAttribute(Attempts.ATTRIBUTE, attempts);
+        ServerResponse response = calls.repeat(attempts, () -> empty, () -> next.handle(request));
+        // The gateway copies the body from an attribute after all filters have run, unless one replaces the response.
+        RequestAttributes scope = RequestContextHolder.getRequestAttributes();
+        if (attempts.awaitsBody()
+                && scope != null
+                && MvcUtils.getAttribute(request, BODY) instanceof InputStream body) {
+            MvcUtils.putAttribute(request, BODY, WatchedBody.of(() -> body, attempts));
+            scope.registerDestructionCallback(
+                    Attempts.ATTRIBUTE, () -> attempts.end(Outcome.SUCCEEDED), RequestAttributes.SCOPE_REQUEST);
+        } else {
+            attempts.end(Outcome.SUCCEEDED);
         }
-        return calls.repeat(attempts, () -> empty, () -> next.handle(request));
+        return response;
     }
 
     /**

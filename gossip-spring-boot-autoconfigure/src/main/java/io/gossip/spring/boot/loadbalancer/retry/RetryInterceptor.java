@@ -1,13 +1,17 @@
 package io.gossip.spring.boot.loadbalancer.retry;
 
+import io.gossip.spring.boot.internal.Outcome;
+import io.gossip.spring.boot.loadbalancer.internal.Attempts;
 import jakarta.annotation.Priority;
 import java.io.IOException;
+import java.io.InputStream;
 import java.util.HashMap;
 import java.util.Map;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.cloud.client.loadbalancer.BlockingLoadBalancerInterceptor;
 import org.springframework.http.HttpHeaders;
 import org.springframework.http.HttpRequest;
+import org.springframework.http.HttpStatusCode;
 import org.springframework.http.client.ClientHttpRequestExecution;
 import org.springframework.http.client.ClientHttpResponse;
 import org.springframework.util.function.SingletonSupplier;
@@ -35,10 +39,10 @@ final class RetryInterceptor implements BlockingLoadBalancerInterceptor {
     public ClientHttpResponse intercept(HttpRequest request, byte[] body, ClientHttpRequestExecution execution)
             throws IOException {
         ClientHttpRequestExecution attempt = undoneOnFailure(request, execution);
-        return calls.repeat(
-                new Attempts(request.getMethod().name()),
-                () -> true,
-                () -> balancer.obtain().intercept(request, body, attempt));
+        Attempts attempts = new Attempts(request.getMethod().name());
+        ClientHttpResponse response =
+                calls.repeat(attempts, () -> true, () -> balancer.obtain().intercept(request, body, attempt));
+        return attempts.awaitsBody() ? new WatchedResponse(response, attempts) : response;
     }
 
     /**
@@ -75,6 +79,35 @@ final class RetryInterceptor implements BlockingLoadBalancerInterceptor {
             return response.getStatusCode().isError();
         } catch (IOException | RuntimeException unreadable) {
             return true;
+        }
+    }
+
+    private record WatchedResponse(ClientHttpResponse response, Attempts attempts) implements ClientHttpResponse {
+
+        @Override
+        public HttpStatusCode getStatusCode() throws IOException {
+            return response.getStatusCode();
+        }
+
+        @Override
+        public String getStatusText() throws IOException {
+            return response.getStatusText();
+        }
+
+        @Override
+        public HttpHeaders getHeaders() {
+            return response.getHeaders();
+        }
+
+        @Override
+        public InputStream getBody() throws IOException {
+            return WatchedBody.of(response::getBody, attempts);
+        }
+
+        @Override
+        public void close() {
+            attempts.end(Outcome.SUCCEEDED);
+            response.close();
         }
     }
 }

@@ -4,12 +4,14 @@ import io.gossip.internal.ProcessWatch;
 import io.gossip.spring.boot.GossipProperties.Loadbalancer;
 import io.gossip.spring.boot.discovery.GossipServiceInstance;
 import io.gossip.spring.boot.loadbalancer.internal.ConnectionTests.Result;
+import io.gossip.spring.boot.loadbalancer.internal.sickness.Judge;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import org.springframework.cloud.client.ServiceInstance;
@@ -49,7 +51,11 @@ public final class FakeHosts implements ProcessWatch {
     public BalancedService service(
             Connectivity connectivity, boolean useWeights, Supplier<List<ServiceInstance>> members) {
         return new BalancedService(
-                "inventory", new Loadbalancer(true, true, true, true, useWeights), connectivity, members, () -> nanos);
+                "inventory",
+                new Loadbalancer(true, true, true, true, useWeights),
+                connectivity,
+                members,
+                new Judge<>(() -> nanos, new SplittableRandom(1)::nextDouble));
     }
 
     public void pass(Duration time) {

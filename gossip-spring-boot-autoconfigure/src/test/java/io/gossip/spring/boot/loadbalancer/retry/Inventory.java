@@ -58,9 +58,13 @@ final class Inventory implements AutoCloseable {
         return List.of(properties().get(1), other.properties().get(1).replace("[1]", "[0]"));
     }
 
-    /** Answers all further calls with an error. */
-    void fail() {
-        status = 500;
+    void answerWith(int status) {
+        this.status = status;
+    }
+
+    /** Answers no further call. */
+    void hang() {
+        status = 0;
     }
 
     /** Returns and resets the number of received calls. */
@@ -83,6 +87,9 @@ final class Inventory implements AutoCloseable {
 
     private void answer(HttpExchange exchange, int status) throws IOException {
         calls.incrementAndGet();
+        if (status == 0) {
+            return;
+        }
         byte[] body = exchange.getRequestBody().readAllBytes();
         byte[] answer = (exchange.getRequestMethod() + " " + new String(body, StandardCharsets.UTF_8))
                 .getBytes(StandardCharsets.UTF_8);

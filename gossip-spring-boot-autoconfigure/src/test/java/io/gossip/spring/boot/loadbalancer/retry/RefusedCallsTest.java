@@ -3,6 +3,8 @@ package io.gossip.spring.boot.loadbalancer.retry;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.gossip.spring.boot.loadbalancer.internal.Attempts;
+import io.gossip.spring.boot.loadbalancer.internal.choice.Balancer;
 import io.netty.util.concurrent.FastThreadLocalThread;
 import java.net.ConnectException;
 import java.util.ArrayList;
@@ -57,7 +59,7 @@ class RefusedCallsTest {
     void countsAttemptsOfTheApplicationsOwnRetry() {
         Balancer balancer = new Balancer(9);
 
-        assertThatThrownBy(() -> balancer.calls.repeat(new Attempts("GET"), () -> true, () -> {
+        assertThatThrownBy(() -> new RefusedCalls(balancer.connectivity).repeat(new Attempts("GET"), () -> true, () -> {
                     try {
                         return refuse(balancer, "GET");
                     } catch (ConnectException retried) {
@@ -101,7 +103,7 @@ class RefusedCallsTest {
         CompletableFuture<String> test = new CompletableFuture<>();
         CompletableFuture<Mono<String>> returned = new CompletableFuture<>();
 
-        new FastThreadLocalThread(() -> returned.complete(RefusedCalls.await(test))).start();
+        new FastThreadLocalThread(() -> returned.complete(Attempts.await(test))).start();
 
         Mono<String> result = returned.get(10, TimeUnit.SECONDS);
         test.complete("accepted");
@@ -113,22 +115,22 @@ class RefusedCallsTest {
         CompletableFuture<String> test =
                 new CompletableFuture<String>().completeOnTimeout("accepted", 10, TimeUnit.MILLISECONDS);
 
-        assertThat(RefusedCalls.await(test)
-                        .map(result -> Thread.currentThread())
-                        .block())
+        assertThat(Attempts.await(test).map(result -> Thread.currentThread()).block())
                 .isSameAs(Thread.currentThread());
     }
 
     private void call(Balancer balancer, String method, BooleanSupplier bodyIsIntact) {
-        assertThatThrownBy(
-                        () -> balancer.calls.repeat(new Attempts(method), bodyIsIntact, () -> refuse(balancer, method)))
+        assertThatThrownBy(() -> new RefusedCalls(balancer.connectivity)
+                        .repeat(new Attempts(method), bodyIsIntact, () -> refuse(balancer, method)))
                 .isInstanceOf(ConnectException.class);
     }
 
     private void callReactively(Balancer balancer, String method) {
+        Attempts attempts = new Attempts(method);
+        balancer.attributes.put(Attempts.ATTRIBUTE, attempts);
         Mono<Object> call = balancer.choice(method).doOnNext(ports::add).then(Mono.error(new ConnectException()));
-        assertThatThrownBy(() -> balancer.calls
-                        .repeat(new Attempts(method), () -> true, call)
+        assertThatThrownBy(() -> new RefusedCalls(balancer.connectivity)
+                        .repeat(attempts, () -> true, call)
                         .block())
                 .hasRootCauseInstanceOf(ConnectException.class);
     }

@@ -111,7 +111,7 @@ class RetryIT {
     void avoidsAnInstanceThatAnswersWithErrors(Client client) throws Exception {
         try (Inventory sick = new Inventory();
                 var caller = start(inventory.beside(sick), "gossip.loadbalancer.retry-refused=false")) {
-            sick.fail();
+            sick.answerWith(500);
             int failed = 0;
             for (int call = 0; call < 60; call++) {
                 try {
@@ -149,7 +149,7 @@ class RetryIT {
         return start(inventory.properties(), "gossip.loadbalancer.learn-from-calls=false", property);
     }
 
-    private static ConfigurableApplicationContext start(List<String> instances, String... properties) {
+    static ConfigurableApplicationContext start(List<String> instances, String... properties) {
         List<String> arguments = new ArrayList<>(instances);
         arguments.addAll(List.of("gossip.bind-port=0", "gossip.seeds="));
         arguments.addAll(List.of(properties));

@@ -2,6 +2,7 @@ package io.gossip.spring.boot.loadbalancer.retry;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gossip.spring.boot.loadbalancer.internal.FakeHosts;
 import java.io.IOException;
 import java.util.Map;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -15,7 +16,7 @@ class RetryInterceptorTest {
 
     private final BlockingLoadBalancerInterceptor springs = (request, body, next) -> next.execute(request, body);
     private final RetryInterceptor interceptor = new RetryInterceptor(
-            new Balancer(1).calls,
+            new RefusedCalls(new FakeHosts().connectivity(true)),
             new StaticListableBeanFactory(Map.of("springs", springs))
                     .getBeanProvider(BlockingLoadBalancerInterceptor.class));
 

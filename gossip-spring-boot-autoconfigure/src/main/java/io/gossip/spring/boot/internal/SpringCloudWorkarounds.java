@@ -1,0 +1,54 @@
+package io.gossip.spring.boot.internal;
+
+import java.lang.reflect.Field;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
+import org.springframework.cloud.client.loadbalancer.LoadBalancerUriTools;
+import org.springframework.cloud.loadbalancer.core.DelegatingServiceInstanceListSupplier;
+import org.springframework.cloud.loadbalancer.core.RoundRobinLoadBalancer;
+import org.springframework.cloud.loadbalancer.core.ServiceInstanceListSupplier;
+
+/**
+ * All that relies on parts of Spring Cloud that are not public, for lack of another way. The design page says what
+ * stops working if one of them changes.
+ */
+public final class SpringCloudWorkarounds {
+
+    /** This class, an instance, and room for the wrappers that gateways and applications put around an instance. */
+    private static final int NEAR_FRAMES = 5;
+
+    private SpringCloudWorkarounds() {}
+
+    /** The suppliers that the application has given to one of Spring Cloud's load balancers. */
+    @SuppressWarnings("unchecked")
+    public static Supplier<ServiceInstanceListSupplier> suppliersOf(Object balancer)
+            throws ReflectiveOperationException {
+        return (Supplier<ServiceInstanceListSupplier>)
+                field(balancer.getClass(), "serviceInstanceListSingletonSupplier")
+                        .get(balancer);
+    }
+
+    /** The counter of a round robin, to which the application may have given a first value. */
+    public static AtomicInteger positionOf(RoundRobinLoadBalancer balancer) throws ReflectiveOperationException {
+        return (AtomicInteger) field(RoundRobinLoadBalancer.class, "position").get(balancer);
+    }
+
+    /** Replaces the supplier that another one asks. */
+    public static void setDelegate(ServiceInstanceListSupplier supplier, ServiceInstanceListSupplier delegate)
+            throws ReflectiveOperationException {
+        field(DelegatingServiceInstanceListSupplier.class, "delegate").set(supplier, delegate);
+    }
+
+    /** Whether the instance that calls this method is being asked for the URL of a balanced call. */
+    public static boolean isBuildingUrl() {
+        return StackWalker.getInstance()
+                .walk(frames -> frames.limit(NEAR_FRAMES)
+                        .anyMatch(frame -> frame.getClassName().equals(LoadBalancerUriTools.class.getName())));
+    }
+
+    private static Field field(Class<?> type, String name) throws NoSuchFieldException {
+        Field field = type.getDeclaredField(name);
+        field.setAccessible(true);
+        return field;
+    }
+}

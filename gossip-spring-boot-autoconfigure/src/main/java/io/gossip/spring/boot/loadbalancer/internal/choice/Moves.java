@@ -1,0 +1,73 @@
+package io.gossip.spring.boot.loadbalancer.internal.choice;
+
+import io.gossip.spring.boot.loadbalancer.internal.Address;
+import io.gossip.spring.boot.loadbalancer.internal.AvoidanceLog;
+import io.gossip.spring.boot.loadbalancer.internal.BalancedService;
+import io.gossip.spring.boot.loadbalancer.internal.sickness.Judge;
+import io.gossip.spring.boot.loadbalancer.internal.sickness.Trouble;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicReference;
+import org.jspecify.annotations.Nullable;
+import org.springframework.cloud.client.ServiceInstance;
+
+/**
+ * Moves calls away from the instance whose turn it is, as a {@link Judge} demands. They take turns of their own, so all
+ * other calls go exactly where round robin sends them.
+ */
+final class Moves {
+
+    private final BalancedService service;
+    private final Judge<Address> judge;
+    private final Turns turns;
+    private final AtomicReference<@Nullable Object> logged = new AtomicReference<>();
+
+    Moves(BalancedService service, Turns turns) {
+        this.service = service;
+        this.judge = service.judge();
+        this.turns = turns;
+    }
+
+    /** Takes the next turn of the calls that have been moved, for any reason. */
+    ServiceInstance next(List<ServiceInstance> instances) {
+        return turns.next(instances);
+    }
+
+    /** Whether a moved call may leave the instances that the suppliers prefer. */
+    boolean leave(List<ServiceInstance> offered) {
+        return judge.ruling().spreads()
+                || 2 * offered.stream().filter(service::isSick).count() > offered.size();
+    }
+
+    /**
+     * Chooses another instance for a call, or the same one if there is no better. No instance gets more than twice its
+     * share, or three times if the others fail.
+     *
+     * @param near the usable instances that the suppliers prefer
+     * @param far the other usable instances if the call may {@link #leave}
+     */
+    ServiceInstance from(ServiceInstance turn, Trouble trouble, List<ServiceInstance> near, List<ServiceInstance> far) {
+        List<ServiceInstance> all = new ArrayList<>(near);
+        all.addAll(far);
+        if (trouble == Trouble.ZONE && far.isEmpty()) {
+            judge.foundNoOtherZone();
+            return turn;
+        }
+        List<ServiceInstance> well = all.stream()
+                .filter(any -> !service.isSick(any) && !judge.isTooSilentFor(trouble, Address.of(any)))
+                .toList();
+        if (well.isEmpty() || turns.weightOf(all) > (trouble == Trouble.FAILING ? 3 : 2) * turns.weightOf(well)) {
+            return turn;
+        }
+        if (trouble == Trouble.ZONE && logged.getAndSet(judge.ruling()) != judge.ruling()) {
+            AvoidanceLog.writeSpreading(service.name());
+        }
+        ServiceInstance next = turns.next(well);
+        judge.moved(
+                trouble,
+                Address.of(turn),
+                Address.of(next),
+                near.contains(next) ? 1 : (double) near.size() / all.size());
+        return next;
+    }
+}

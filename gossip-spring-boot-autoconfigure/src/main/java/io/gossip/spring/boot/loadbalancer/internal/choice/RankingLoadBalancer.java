@@ -1,0 +1,235 @@
+package io.gossip.spring.boot.loadbalancer.internal.choice;
+
+import static java.util.function.Predicate.not;
+
+import io.gossip.runtime.Printable;
+import io.gossip.spring.boot.internal.NonBlockingThreads;
+import io.gossip.spring.boot.internal.SelfReport;
+import io.gossip.spring.boot.loadbalancer.internal.Address;
+import io.gossip.spring.boot.loadbalancer.internal.Attempts;
+import io.gossip.spring.boot.loadbalancer.internal.BalancedService;
+import io.gossip.spring.boot.loadbalancer.internal.ConnectionTests.Result;
+import io.gossip.spring.boot.loadbalancer.internal.Connectivity;
+import io.gossip.spring.boot.loadbalancer.internal.Hints;
+import io.gossip.spring.boot.loadbalancer.internal.Ranking;
+import io.gossip.spring.boot.loadbalancer.internal.sickness.Trouble;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.IntSupplier;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.cloud.client.ServiceInstance;
+import org.springframework.cloud.client.loadbalancer.DefaultResponse;
+import org.springframework.cloud.client.loadbalancer.EmptyResponse;
+import org.springframework.cloud.client.loadbalancer.Request;
+import org.springframework.cloud.client.loadbalancer.RequestData;
+import org.springframework.cloud.client.loadbalancer.Response;
+import org.springframework.cloud.loadbalancer.core.ReactorServiceInstanceLoadBalancer;
+import org.springframework.cloud.loadbalancer.core.RoundRobinLoadBalancer;
+import org.springframework.cloud.loadbalancer.core.ServiceInstanceListSupplier;
+import org.springframework.http.HttpHeaders;
+import org.springframework.util.function.SingletonSupplier;
+import reactor.core.publisher.Mono;
+
+/**
+ * Gives the instances their {@link Turns}, in place of one of Spring Cloud's load balancers. An instance passes if:
+ *
+ * <ol>
+ *   <li>the {@link Ranking} overrules it, for instance because the call has been sent there already,
+ *   <li>it is unwell, and the call is not its trial,
+ *   <li>the call might not be repeatable, the instance is not known to accept connections, and a test shows that it
+ *       refuses them while another instance does not. No client has seen the call by then, so nothing was sent.
+ * </ol>
+ */
+@SuppressWarnings("rawtypes") // as Spring Cloud declares Request
+public final class RankingLoadBalancer implements ReactorServiceInstanceLoadBalancer {
+
+    /** Idempotent and without a body, so that every client can repeat them. */
+    private static final Set<String> REPEATABLE = Set.of("GET", "HEAD", "OPTIONS", "TRACE");
+
+    /** How many refusing instances one call tests. */
+    private static final int MOST_TESTS = 16;
+
+    /** Operators know this warning from the load balancer that this one replaces. */
+    private static final Logger log = LoggerFactory.getLogger(RoundRobinLoadBalancer.class);
+
+    private final BalancedService service;
+    private final SupplierChain suppliers;
+    private final Hints hints;
+    private final @Nullable Connectivity connectivity;
+    private final Supplier<Turns> turns;
+    private final Supplier<Moves> moves;
+
+    /**
+     * @param counter returns the number of the next turn
+     * @param connectivity null if connections are not tested
+     */
+    public RankingLoadBalancer(
+            BalancedService service,
+            IntSupplier counter,
+            Supplier<ServiceInstanceListSupplier> chain,
+            Hints hints,
+            @Nullable Connectivity connectivity) {
+        this.service = service;
+        this.suppliers = new SupplierChain(chain);
+        this.hints = hints;
+        this.connectivity = connectivity;
+        this.turns = SingletonSupplier.of(() -> turns(counter));
+        this.moves = SingletonSupplier.of(() -> new Moves(service, turns(new AtomicInteger()::getAndIncrement)));
+        service.startMovingCalls();
+    }
+
+    /** Spring Cloud's weighted lists already repeat each instance according to its weight. */
+    private Turns turns(IntSupplier counter) {
+        return new Turns(counter, service.judge()::order, service.usesWeights() && !suppliers.isWeighted());
+    }
+
+    @Override
+    public Mono<Response<ServiceInstance>> choose(Request request) {
+        Attempts attempts = Attempts.of(request);
+        return suppliers.offered(request).flatMap(offered -> choose(offered, request, attempts));
+    }
+
+    private Mono<Response<ServiceInstance>> choose(
+            List<ServiceInstance> offered, Request request, @Nullable Attempts attempts) {
+        if (offered.isEmpty()) {
+            log.warn("No servers available for service: {}", Printable.of(service.name()));
+            return Mono.just(new EmptyResponse());
+        }
+        if (!suppliers.isRanked()) {
+            service.refresh();
+        }
+        Set<Address> tried = attempts == null ? Set.of() : attempts.tried();
+        Ranking ranking = ranking(request, tried);
+        boolean hasSession = offered.size() == 1 && suppliers.isSticky();
+        Predicate<ServiceInstance> usable =
+                any -> !ranking.overrules(any, offered) && (hasSession || !service.isDrained(any));
+        ServiceInstance turn = turns.get().next(offered, usable);
+        if (turn == null) {
+            return suppliers
+                    .best(offered, request, ranking)
+                    .flatMap(best -> respond(moves.get().next(best), request, attempts));
+        }
+        Address address = Address.of(turn);
+        if (tried.isEmpty() && !hasSession) {
+            service.judge().offered(address, pool(turn, offered));
+        }
+        // The errors of a session's instance may be those of other users.
+        Trouble trouble = hasSession && !SelfReport.isUnhealthy(turn)
+                ? null
+                : service.judge().objection(address, isIdempotent(request));
+        if (trouble == null) {
+            return respond(turn, request, attempts);
+        }
+        List<ServiceInstance> near = offered.stream().filter(usable).toList();
+        return (moves.get().leave(near) ? beyond(offered, request, tried) : Mono.just(List.<ServiceInstance>of()))
+                .flatMap(far -> respond(moves.get().from(turn, trouble, near, far), request, attempts));
+    }
+
+    /** Instances that a hint or a filter selects may get other kinds of calls than the rest. */
+    private static int pool(ServiceInstance turn, List<ServiceInstance> offered) {
+        return 31 * (31 * Hints.of(turn).hashCode() + Address.of(offered.get(0)).hashCode()) + offered.size();
+    }
+
+    private static boolean isIdempotent(Request request) {
+        RequestData call = Attempts.dataOf(request);
+        return call == null
+                || call.getHttpMethod() == null
+                || Attempts.isIdempotent(call.getHttpMethod().name());
+    }
+
+    /** The usable instances that the suppliers would offer without those that they prefer. */
+    private Mono<List<ServiceInstance>> beyond(List<ServiceInstance> offered, Request request, Set<Address> tried) {
+        Set<Address> hidden = new HashSet<>(tried);
+        offered.forEach(instance -> hidden.add(Address.of(instance)));
+        Ranking ranking = service.alive().after(hidden).barring(instance -> hints.bars(instance, request));
+        return suppliers
+                .ranked(request, ranking)
+                .map(all -> all.stream()
+                        .filter(any -> !ranking.avoids(any) && !service.isDrained(any))
+                        .toList());
+    }
+
+    private Ranking ranking(Request request, Set<Address> tried) {
+        return service.ranking().after(tried).barring(instance -> hints.bars(instance, request));
+    }
+
+    private Mono<Response<ServiceInstance>> respond(
+            ServiceInstance chosen, Request request, @Nullable Attempts attempts) {
+        return needsTest(chosen, request) && canWait(attempts)
+                ? tested(chosen, request, attempts == null ? Set.of() : attempts.tried())
+                        .map(instance -> response(instance, request, attempts))
+                : Mono.just(response(chosen, request, attempts));
+    }
+
+    private Response<ServiceInstance> response(ServiceInstance instance, Request request, @Nullable Attempts attempts) {
+        if (attempts != null) {
+            if (attempts.isRepeated()) {
+                service.countRepeatedCall();
+            }
+            attempts.add(
+                    instance,
+                    Mono.defer(() -> untried(request, attempts.tried()).hasElement()));
+        }
+        suppliers.selected(instance);
+        return new DefaultResponse(instance);
+    }
+
+    /** The gateway accepts a WebSocket before it connects to the instance, and never reports that this has failed. */
+    private boolean needsTest(ServiceInstance instance, @Nullable Request request) {
+        RequestData call = Attempts.dataOf(request);
+        if (connectivity == null || call == null || call.getHttpMethod() == null) {
+            return false;
+        }
+        HttpHeaders headers = call.getHeaders();
+        boolean webSocket = headers != null && "websocket".equalsIgnoreCase(headers.getUpgrade());
+        return webSocket || (!REPEATABLE.contains(call.getHttpMethod().name()) && connectivity.needsTest(instance));
+    }
+
+    /** On an event loop, waiting for a test moves the call to another thread. */
+    private static boolean canWait(@Nullable Attempts attempts) {
+        return !NonBlockingThreads.includeCurrent() || (attempts != null && attempts.mayChangeThread());
+    }
+
+    /**
+     * Keeps the instance unless another one does better, and does not avoid it for other calls: the client may reach it
+     * in another way, through a proxy.
+     */
+    private Mono<ServiceInstance> tested(ServiceInstance instance, Request request, Set<Address> tried) {
+        return suppliers
+                .hasChoice()
+                .filter(choice -> choice)
+                .flatMap(choice -> firstNotRefusing(instance, request, new HashSet<>(tried)))
+                .defaultIfEmpty(instance);
+    }
+
+    private Mono<ServiceInstance> firstNotRefusing(ServiceInstance instance, Request request, Set<Address> tried) {
+        return Attempts.await(Objects.requireNonNull(connectivity).test(instance))
+                .flatMap(result -> {
+                    if (result != Result.REFUSED) {
+                        return Mono.just(instance);
+                    }
+                    tried.add(Address.of(instance));
+                    return tried.size() < MOST_TESTS
+                            ? untried(request, tried).flatMap(next -> firstNotRefusing(next, request, tried))
+                            : Mono.empty();
+                });
+    }
+
+    /** One of the best instances that have not been tried; empty if there is none. */
+    private Mono<ServiceInstance> untried(Request request, Set<Address> tried) {
+        Ranking ranking = ranking(request, tried);
+        return suppliers
+                .offered(request)
+                .flatMap(offered -> suppliers.best(offered, request, ranking))
+                .map(best -> best.stream().filter(not(ranking::hasTried)).toList())
+                .filter(not(List::isEmpty))
+                .map(untried -> moves.get().next(untried));
+    }
+}

@@ -1,0 +1,240 @@
+package io.gossip.spring.boot.loadbalancer.internal.choice;
+
+import io.gossip.spring.boot.internal.SpringCloudWorkarounds;
+import io.gossip.spring.boot.loadbalancer.GossipServiceInstanceListSupplier;
+import io.gossip.spring.boot.loadbalancer.PreferredInstanceListSupplier;
+import io.gossip.spring.boot.loadbalancer.internal.Ranking;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.cloud.client.ServiceInstance;
+import org.springframework.cloud.client.loadbalancer.Request;
+import org.springframework.cloud.loadbalancer.core.CachingServiceInstanceListSupplier;
+import org.springframework.cloud.loadbalancer.core.DelegatingServiceInstanceListSupplier;
+import org.springframework.cloud.loadbalancer.core.RequestBasedStickySessionServiceInstanceListSupplier;
+import org.springframework.cloud.loadbalancer.core.SameInstancePreferenceServiceInstanceListSupplier;
+import org.springframework.cloud.loadbalancer.core.SelectedInstanceCallback;
+import org.springframework.cloud.loadbalancer.core.ServiceInstanceListSupplier;
+import org.springframework.cloud.loadbalancer.core.WeightedServiceInstanceListSupplier;
+import org.springframework.cloud.loadbalancer.core.ZonePreferenceServiceInstanceListSupplier;
+import org.springframework.util.function.SingletonSupplier;
+import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
+
+/**
+ * The suppliers of one service, asked for the best instances for a call.
+ *
+ * <p>If all instances that the chain offers are bad, it is asked again, with the {@link Ranking} applied below its
+ * preferences. A zone or a sticky session then gives way by itself, and no supplier is skipped, so every restriction
+ * still holds.
+ *
+ * <p>The chain of this library has a place for the ranking. Spring Cloud offers no way into other chains, so its own
+ * suppliers there get a new delegate by reflection, when a call first needs it. Suppliers of the application are never
+ * changed, and get their usual instances while one of the preferred ones is good: they may choose a shard by its position.
+ */
+@SuppressWarnings("rawtypes") // as Spring Cloud declares Request
+final class SupplierChain {
+
+    private static final Logger log = LoggerFactory.getLogger(SupplierChain.class);
+
+    private static final Set<Class<?>> PREFERENCES = Set.of(
+            ZonePreferenceServiceInstanceListSupplier.class,
+            SameInstancePreferenceServiceInstanceListSupplier.class,
+            RequestBasedStickySessionServiceInstanceListSupplier.class);
+
+    private final SingletonSupplier<ServiceInstanceListSupplier> top;
+    private final SingletonSupplier<ServiceInstanceListSupplier> rankable;
+    private final SingletonSupplier<Boolean> sticky;
+    private final SingletonSupplier<Boolean> ranked;
+
+    SupplierChain(Supplier<ServiceInstanceListSupplier> chain) {
+        this.top = SingletonSupplier.of(chain);
+        this.rankable = SingletonSupplier.of(this::withGates);
+        this.sticky = SingletonSupplier.of(() -> has(RequestBasedStickySessionServiceInstanceListSupplier.class));
+        this.ranked = SingletonSupplier.of(() -> has(PreferredInstanceListSupplier.class));
+    }
+
+    /** The instances that the chain offers for a request. */
+    Mono<List<ServiceInstance>> offered(Request request) {
+        return top.obtain().get(request).next();
+    }
+
+    /** The instances that the chain allows for a request and that rank best; not empty if some were offered. */
+    Mono<List<ServiceInstance>> best(List<ServiceInstance> offered, Request request, Ranking ranking) {
+        List<ServiceInstance> best = ranking.best(offered);
+        return best.stream().allMatch(ranking::avoids)
+                ? ranked(request, ranking).map(others -> better(best, others, ranking))
+                : Mono.just(best);
+    }
+
+    /** The instances that the chain offers if its preferences see only those that rank best. */
+    Mono<List<ServiceInstance>> ranked(Request request, Ranking ranking) {
+        return first(() -> rankable.obtain().get(request))
+                .contextWrite(context -> context.put(Ranking.class, ranking))
+                .onErrorReturn(List.of());
+    }
+
+    /** Whether the chain repeats each instance according to its weight. */
+    boolean isWeighted() {
+        return has(WeightedServiceInstanceListSupplier.class);
+    }
+
+    /** Whether the chain keeps a session with its instance. */
+    boolean isSticky() {
+        return sticky.obtain();
+    }
+
+    /** Whether the chain has a place for the ranking, which also refreshes the service for each call. */
+    boolean isRanked() {
+        return ranked.obtain();
+    }
+
+    private boolean has(Class<?> link) {
+        return links().stream().anyMatch(link::isInstance);
+    }
+
+    /** False if the service is known to have a single instance. The source of another chain may be costly to ask. */
+    Mono<Boolean> hasChoice() {
+        List<ServiceInstanceListSupplier> links = links();
+        return links.get(links.size() - 1) instanceof GossipServiceInstanceListSupplier source
+                ? first(source).map(all -> all.size() > 1)
+                : Mono.just(true);
+    }
+
+    /** Tells suppliers that remember the last choice. */
+    void selected(ServiceInstance instance) {
+        if (top.obtain() instanceof SelectedInstanceCallback callback) {
+            callback.selectedServiceInstance(instance);
+        }
+    }
+
+    private static Mono<List<ServiceInstance>> first(Supplier<Flux<List<ServiceInstance>>> lists) {
+        return Flux.defer(lists).next().defaultIfEmpty(List.of());
+    }
+
+    private static List<ServiceInstance> better(
+            List<ServiceInstance> offered, List<ServiceInstance> others, Ranking ranking) {
+        List<ServiceInstance> best =
+                ranking.best(Stream.concat(offered.stream(), others.stream()).toList());
+        // A preference gives way only to instances that are better.
+        return best.stream().anyMatch(offered::contains) ? offered : best;
+    }
+
+    private List<ServiceInstanceListSupplier> links() {
+        List<ServiceInstanceListSupplier> links = new ArrayList<>(List.of(top.obtain()));
+        while (links.get(links.size() - 1) instanceof DelegatingServiceInstanceListSupplier link) {
+            links.add(link.getDelegate());
+        }
+        return links;
+    }
+
+    /** Goes up the chain, puts a gate below each preference, and a bypass around each cache above one. */
+    private ServiceInstanceListSupplier withGates() {
+        List<ServiceInstanceListSupplier> links = links();
+        if (isRanked()) {
+            return top.obtain();
+        }
+        ServiceInstanceListSupplier below = links.get(links.size() - 1);
+        boolean gated = false;
+        for (int i = links.size() - 2; i >= 0; i--) {
+            ServiceInstanceListSupplier link = links.get(i);
+            if (PREFERENCES.contains(link.getClass())) {
+                setDelegate(link, new Gate(link, below));
+                gated = true;
+            } else if (below instanceof Bypass && isSpringClouds(link)) {
+                setDelegate(link, below);
+            }
+            below = gated && link instanceof CachingServiceInstanceListSupplier cache ? new Bypass(cache) : link;
+        }
+        return below;
+    }
+
+    private static boolean isSpringClouds(ServiceInstanceListSupplier supplier) {
+        return supplier.getClass().getPackageName().equals(ServiceInstanceListSupplier.class.getPackageName());
+    }
+
+    private static void setDelegate(ServiceInstanceListSupplier supplier, ServiceInstanceListSupplier delegate) {
+        try {
+            SpringCloudWorkarounds.setDelegate(supplier, delegate);
+        } catch (ReflectiveOperationException | RuntimeException e) {
+            log.warn(
+                    "Calls to {} stay with the instances that its suppliers prefer, even if those refuse connections: {}",
+                    supplier.getServiceId(),
+                    e.toString());
+        }
+    }
+
+    /** Asks its delegate as usual, unless the look-up has a ranking. */
+    private abstract static class Link extends DelegatingServiceInstanceListSupplier {
+
+        Link(ServiceInstanceListSupplier delegate) {
+            super(delegate);
+        }
+
+        /** @param ask asks a supplier in the way that this one was asked */
+        abstract Flux<List<ServiceInstance>> ranked(
+                Ranking ranking, Function<ServiceInstanceListSupplier, Flux<List<ServiceInstance>>> ask);
+
+        @Override
+        public Flux<List<ServiceInstance>> get() {
+            return answer(ServiceInstanceListSupplier::get);
+        }
+
+        @Override
+        public Flux<List<ServiceInstance>> get(Request request) {
+            return answer(supplier -> supplier.get(request));
+        }
+
+        private Flux<List<ServiceInstance>> answer(
+                Function<ServiceInstanceListSupplier, Flux<List<ServiceInstance>>> ask) {
+            Flux<List<ServiceInstance>> usual = ask.apply(delegate); // at once, since it may read thread-local values
+            return Flux.deferContextual(context -> {
+                Ranking ranking = context.getOrDefault(Ranking.class, null);
+                return ranking == null ? usual : ranked(ranking, ask);
+            });
+        }
+    }
+
+    /** Hides bad instances from a preference if it would offer no others. */
+    private static final class Gate extends Link {
+
+        private final ServiceInstanceListSupplier preference;
+
+        Gate(ServiceInstanceListSupplier preference, ServiceInstanceListSupplier delegate) {
+            super(delegate);
+            this.preference = preference;
+        }
+
+        @Override
+        Flux<List<ServiceInstance>> ranked(
+                Ranking ranking, Function<ServiceInstanceListSupplier, Flux<List<ServiceInstance>>> ask) {
+            return first(() -> ask.apply(preference))
+                    .contextWrite(context -> context.delete(Ranking.class))
+                    .flatMapMany(preferred -> preferred.stream().allMatch(ranking::avoids)
+                            ? ask.apply(delegate).map(ranking::best)
+                            : ask.apply(delegate));
+        }
+    }
+
+    /** Goes around a cache, which must neither answer for one call nor store what is ranked for it. */
+    private static final class Bypass extends Link {
+
+        private final CachingServiceInstanceListSupplier cache;
+
+        Bypass(CachingServiceInstanceListSupplier cache) {
+            super(cache);
+            this.cache = cache;
+        }
+
+        @Override
+        Flux<List<ServiceInstance>> ranked(
+                Ranking ranking, Function<ServiceInstanceListSupplier, Flux<List<ServiceInstance>>> ask) {
+            return cache.getDelegate().get();
+        }
+    }
+}

@@ -1,0 +1,106 @@
+package io.gossip.spring.boot.loadbalancer.internal.choice;
+
+import io.gossip.spring.boot.internal.SelfReport;
+import java.util.List;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.IntSupplier;
+import java.util.function.Predicate;
+import java.util.function.ToDoubleFunction;
+import org.jspecify.annotations.Nullable;
+import org.springframework.cloud.client.ServiceInstance;
+
+/**
+ * Gives each instance of a list its turn. One with a smaller share than the others passes in some rounds. Takes no lock.
+ */
+final class Turns {
+
+    /** Spreads the rounds in which different instances pass. */
+    private static final double GOLDEN_RATIO = 0.618_033_988_749_895;
+
+    private record Largest(List<ServiceInstance> among, double share) {}
+
+    private final IntSupplier counter;
+    private final IntSupplier orders;
+    private final boolean weights;
+    private final ToDoubleFunction<ServiceInstance> share;
+
+    /** No share is larger, so an instance with this one need not be compared with the others. */
+    private final double fullShare;
+
+    private volatile Largest largest = new Largest(List.of(), 0);
+    private volatile int order;
+    private volatile int offset;
+
+    /**
+     * @param counter returns the number of the next turn; consecutive numbers make a round robin
+     * @param orders returns another random number whenever the order should change
+     * @param weights whether weights count, and not just warm-ups
+     */
+    Turns(IntSupplier counter, IntSupplier orders, boolean weights) {
+        this.counter = counter;
+        this.orders = orders;
+        this.weights = weights;
+        this.share =
+                weights ? any -> (double) SelfReport.weightOf(any) * SelfReport.warmthOf(any) : SelfReport::warmthOf;
+        this.fullShare = weights ? Double.POSITIVE_INFINITY : SelfReport.NONE.warmth();
+    }
+
+    /** Takes turns until an instance accepts; null if none does within two rounds, one of which is complete. */
+    @Nullable
+    ServiceInstance next(List<ServiceInstance> instances, Predicate<ServiceInstance> accepts) {
+        int size = instances.size();
+        if (size == 1) {
+            return accepts.test(instances.get(0)) ? instances.get(0) : null;
+        }
+        for (int i = 0; i < 2 * size; i++) {
+            int turn = counter.getAsInt() & Integer.MAX_VALUE;
+            int place = place(turn % size, size);
+            ServiceInstance instance = instances.get(place);
+            if (takesPart(instance, instances, turn / size, place) && accepts.test(instance)) {
+                return instance;
+            }
+        }
+        return null;
+    }
+
+    ServiceInstance next(List<ServiceInstance> instances) {
+        ServiceInstance next = next(instances, any -> true);
+        return next != null ? next : instances.get(ThreadLocalRandom.current().nextInt(instances.size()));
+    }
+
+    double weightOf(List<ServiceInstance> instances) {
+        return weights ? instances.stream().mapToDouble(SelfReport::weightOf).sum() : instances.size();
+    }
+
+    /** Changes the order only between two rounds, so that each instance still has one turn in each. */
+    private int place(int inRound, int size) {
+        int shift = offset;
+        if (inRound == 0 && order != orders.getAsInt()) {
+            int next = orders.getAsInt();
+            order = next;
+            // A retry of the application expects another instance than the last one. Two instances leave no choice.
+            shift = size == 2 ? Math.floorMod(next, 2) : (shift + Math.floorMod(next, size - 1)) % size;
+            offset = shift;
+        }
+        return (inRound + shift) % size;
+    }
+
+    private boolean takesPart(ServiceInstance instance, List<ServiceInstance> instances, int round, int place) {
+        double own = share.applyAsDouble(instance);
+        double most = own < fullShare ? largestShare(instances) : own;
+        double part = own < most ? own / most : 1;
+        double phase = place * GOLDEN_RATIO;
+        return part >= 1 || Math.floor((round + 1.0) * part + phase) > Math.floor(round * part + phase);
+    }
+
+    @SuppressWarnings("ReferenceEquality") // a list stays the same object until an instance changes
+    private double largestShare(List<ServiceInstance> instances) {
+        Largest known = largest;
+        if (known.among != instances) {
+            known = new Largest(
+                    instances, instances.stream().mapToDouble(share).max().orElse(0));
+            largest = known;
+        }
+        return known.share;
+    }
+}

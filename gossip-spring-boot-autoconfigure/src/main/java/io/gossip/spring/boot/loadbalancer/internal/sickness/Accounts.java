@@ -1,0 +1,148 @@
+package io.gossip.spring.boot.loadbalancer.internal.sickness;
+
+import io.gossip.spring.boot.internal.Outcome;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.EnumMap;
+import java.util.EnumSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.DoubleSupplier;
+
+/**
+ * Decides which kinds of move pay, and pauses the others. Each kind has an {@link Account} of its own, and each bears
+ * the whole harm, so the calls that avoiding a failing instance saves never pay for avoiding a slow one.
+ */
+final class Accounts {
+
+    /** One call lets at most this much of a pause pass, so that a pause spans many calls even if they are rare. */
+    private static final long LONGEST_STEP = Duration.ofMillis(100).toNanos();
+
+    /** The most results for which a caller {@linkplain #hesitates hesitates}. */
+    private static final int LONGEST_HESITATION = 60;
+
+    /** Set when a pause or a hesitation has begun or ended. */
+    boolean changed;
+
+    private final Set<Trouble> moving = EnumSet.noneOf(Trouble.class);
+
+    private final Usual usual;
+    private final DoubleSupplier random;
+    private final Map<Trouble, Account> accounts = new EnumMap<>(Trouble.class);
+
+    /** Has no savings, so it shows any harm. */
+    private final Account harm;
+
+    private final QueueWatch queues;
+    private long lastPause;
+    private long lastResult;
+    private long clock;
+    private int hesitation;
+
+    Accounts(Usual usual, DoubleSupplier random, long now) {
+        this.usual = usual;
+        this.random = random;
+        harm = new Account(random);
+        queues = new QueueWatch(now);
+        lastPause = now;
+        lastResult = now;
+    }
+
+    /** Notes which kinds of move are made from now on. */
+    void nowMoving(Collection<Trouble> kinds, boolean spreading) {
+        moving.clear();
+        moving.addAll(kinds);
+        moving.addAll(spreading ? Set.of(Trouble.ZONE) : Set.of());
+        changed = false;
+    }
+
+    boolean isPaused(Trouble kind) {
+        return of(kind).isPaused();
+    }
+
+    /** Callers that {@linkplain Usual#mayMissQueues may miss a queue} begin their moves one after another, so that it grows slowly. */
+    boolean hesitates() {
+        return hesitation > 0;
+    }
+
+    void pause(Trouble kind, long now) {
+        if (!isPaused(kind)) {
+            changed = true;
+            lastPause = now;
+            of(kind).pause(clock);
+        }
+    }
+
+    /**
+     * Books what a moved call saves. It costs if its new instance rejects more calls than the old one, and that counts
+     * twice, so that trading one kind of loss for another does not pay.
+     *
+     * @param lost how likely the call would have been lost. It counts fully only if that is certain, because an instance
+     *     at its limit loses every further call, including those of callers that keep no account.
+     * @param share the share of the caller's zone in all instances if the call leaves it, else 1. The caller does not
+     *     see the harm to those who call the other zones, so it counts only this part of the saving.
+     */
+    void moved(Trouble kind, CalledInstance from, CalledInstance to, double lost, double share, long now) {
+        double saved = share * Math.max(0, lost * lost * lost - usual.lossOf(to));
+        double rejected = to.rejections.lately(-1) - Math.max(from.rejections.lately(1), from.rejections.usually(0));
+        if (of(kind).add(saved - 2 * Math.max(0, rejected))) {
+            pause(kind, now);
+        }
+    }
+
+    /** Books a result of an instance that is not avoided, and returns whether such instances lose more calls than usual. */
+    boolean book(CalledInstance instance, Outcome outcome, long began, boolean calm, long now) {
+        boolean lost = outcome.mayComeFromLoad();
+        long delay = usual.delayOf(instance, now - began);
+        double expected = usual.lossOf(instance);
+        clock += Math.max(0, Math.min(now - lastResult, LONGEST_STEP));
+        lastResult = now;
+        for (Trouble kind : Trouble.values()) {
+            Account account = of(kind);
+            if (isBurdened(instance, kind)) {
+                if (account.book(expected, lost)) {
+                    pause(kind, now);
+                }
+            } else if (account.isPaused() && !calm && !instance.isSick()) {
+                // A queue takes time to drain, and other callers may still move their calls.
+                account.book(usual.loss.usually(0), lost);
+            } else {
+                account.earn(kind == Trouble.ZONE ? 0 : expected);
+            }
+            if (!lost && delay == 0) {
+                changed |= account.resumeIfRepaid(clock);
+            }
+        }
+        if (calm) {
+            hesitation = usual.mayMissQueues() ? (int) (random.getAsDouble() * LONGEST_HESITATION) : 0;
+        } else if (hesitation > 0 && !lost && delay == 0) {
+            changed |= --hesitation == 0;
+        }
+        if (outcome == Outcome.SUCCEEDED || (outcome == Outcome.FAILED && delay > 0)) {
+            watchQueues(instance, lost ? QueueWatch.ENDLESS : delay, began, now);
+        }
+        boolean harmed = harm.book(expected, lost);
+        harm.add(harmed ? 1 : 0);
+        return harmed;
+    }
+
+    private Account of(Trouble kind) {
+        return accounts.computeIfAbsent(kind, first -> new Account(random));
+    }
+
+    private boolean isBurdened(CalledInstance instance, Trouble kind) {
+        return moving.contains(kind) && (kind != Trouble.ZONE || instance.remote);
+    }
+
+    /** Pauses the least valuable kind of move if a queue grows at one instance, or at all together. */
+    private void watchQueues(CalledInstance instance, long delay, long began, long now) {
+        double usually = delay > 0 ? usual.delays.usually(1) : 0;
+        boolean here = instance.queue.grows(began, delay, usually, lastPause);
+        if (queues.grows(began, delay, usually, lastPause) || here) {
+            moving.stream()
+                    .filter(kind -> isBurdened(instance, kind))
+                    .reduce((first, last) -> last)
+                    .ifPresent(kind -> pause(kind, now));
+        }
+    }
+}

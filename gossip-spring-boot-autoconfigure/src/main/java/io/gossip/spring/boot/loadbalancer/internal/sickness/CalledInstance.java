@@ -1,0 +1,137 @@
+package io.gossip.spring.boot.loadbalancer.internal.sickness;
+
+import java.time.Duration;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.DoubleSupplier;
+
+/**
+ * What one caller has seen of one instance, and when it may call the instance while it avoids it.
+ *
+ * <p>An avoided instance gets one call at a time. Whenever these calls show that it is still sick, it rests, for longer
+ * each time. A slow one gets several calls between two rests, because it may be slow only after a rest. One that has
+ * never been quick does not rest at all, because it needs calls to warm up.
+ */
+final class CalledInstance {
+
+    private static final Duration SHORTEST_REST = Duration.ofSeconds(2);
+
+    /** Short enough for a recovered instance to have its share within 30 seconds. */
+    private static final Duration LONGEST_REST = Duration.ofSeconds(16);
+
+    /** How long an instance waits for an idempotent call after a rest. */
+    private static final long PATIENCE = Duration.ofSeconds(3).toNanos();
+
+    /** An instance is warm after so many calls that were not late. */
+    private static final int WARM = 16;
+
+    final Evidence failures = new Evidence();
+    final Evidence lateness = new Evidence();
+    final Results rejections = new Results();
+    final UsualLatency latency = new UsualLatency();
+    final QueueWatch queue;
+    long lastCall;
+
+    /** The number of its last call among those to the service, and the distance from the one before. */
+    long lastNumber;
+
+    long lastGap;
+    boolean avoided;
+    boolean reportsErrors;
+
+    /** Whether a call has succeeded since the instance began to report errors. */
+    boolean contradicted;
+
+    volatile boolean unhealthy;
+
+    /** Whether its last call has left the caller's zone. */
+    volatile boolean remote;
+
+    /** How many of its calls have become late since one has ended. */
+    volatile int unanswered;
+
+    /** One byte for the kind of each of its last eight calls. Threads may overwrite each other, which loses one. */
+    private volatile long kinds;
+
+    private final Backoff rest;
+    private final AtomicLong busyUntil;
+    private volatile boolean retest;
+    private int slowCallsBeforeRest;
+    private int quickCalls;
+
+    CalledInstance(DoubleSupplier random, long now) {
+        lastCall = now;
+        queue = new QueueWatch(now);
+        rest = new Backoff(SHORTEST_REST, 2, LONGEST_REST, random, now - PATIENCE);
+        busyUntil = new AtomicLong(now);
+    }
+
+    /** @param kind from 1 to 255 */
+    void gets(int kind) {
+        long last = kinds;
+        kinds = last << Byte.SIZE | kind;
+    }
+
+    int lastKind() {
+        return (int) (kinds & 0xff);
+    }
+
+    boolean getsCallsLike(CalledInstance other) {
+        int kind = other.lastKind();
+        long left = kinds;
+        while (left != 0 && (left & 0xff) != kind) {
+            left >>>= Byte.SIZE;
+        }
+        return left != 0 || kind == 0;
+    }
+
+    boolean isSick() {
+        return unhealthy || failures.isProven() || lateness.isProven();
+    }
+
+    /** An unhealthy instance needs no calls, because it says when it has recovered. */
+    boolean rests(long now) {
+        return !retest && (unhealthy || !rest.isOver(now));
+    }
+
+    /** Takes the one call that the instance may have. If that does not end, it counts as a rest. */
+    boolean takesCall(boolean idempotent, long now) {
+        long busy = busyUntil.get();
+        return !rests(idempotent ? now : now - PATIENCE)
+                && now - busy >= 0
+                && busyUntil.compareAndSet(busy, now + rest.length());
+    }
+
+    /** Lets the instance have a call even if it rests. */
+    void retest(long now) {
+        retest = true;
+        busyUntil.set(now);
+    }
+
+    void ended(boolean failed, long now) {
+        unanswered = 0;
+        retest = retest && !failed && (failures.isProven() || lateness.isProven());
+        busyUntil.set(now);
+    }
+
+    void wasQuick() {
+        lateness.addGood();
+        quickCalls = Math.min(quickCalls + 1, WARM);
+    }
+
+    void isStillSlow(long now) {
+        if (quickCalls == WARM && rest.isOver(now) && slowCallsBeforeRest-- == 0) {
+            retest = false;
+            rest.begin(now);
+            slowCallsBeforeRest = (int) Math.sqrt(rest.length() / 1e9); // one to four
+        }
+    }
+
+    /** Callers share the trials of an instance that reports errors, because it tells them all when one succeeds. */
+    void isStillFailing(long now) {
+        if (reportsErrors) {
+            rest.begin(Long.MAX_VALUE, now);
+        } else if (rest.isOver(now)) {
+            rest.begin(now);
+        }
+    }
+}

@@ -1,0 +1,283 @@
+package io.gossip.spring.boot.loadbalancer.internal.sickness;
+
+import io.gossip.spring.boot.internal.Outcome;
+import io.gossip.spring.boot.internal.SelfReport;
+import java.time.Duration;
+import java.util.EnumSet;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.DoubleSupplier;
+import java.util.function.LongConsumer;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides from the results of one caller's calls which instances of a service it avoids: those that are worse than
+ * their {@link Peers}, as far as the {@link Accounts} allow.
+ *
+ * <p>Any thread may call it, and none waits. Results are handled {@linkplain Serial one after another}, and those who
+ * choose an instance read the last {@link Ruling}.
+ *
+ * @param <K> identifies an instance
+ */
+public final class Judge<K> {
+
+    /** What is usual is learned only when no instance has been sick for this long. */
+    private static final long CALM = Duration.ofSeconds(10).toNanos();
+
+    private final LongSupplier nanoTime;
+    private final Serial serial = new Serial();
+    private final OpenCalls open = new OpenCalls();
+    private final Usual usual = new Usual();
+    private final Peers<K> peers;
+    private final Accounts accounts;
+    private final ZoneWatch zone;
+    private boolean judging;
+    private boolean troubled;
+    private boolean outdated;
+    private long lastTrouble;
+    private long lastCall;
+    private volatile Ruling<K> ruling = new Ruling<>(Map.of(), false, Set.of());
+
+    /** @param random returns numbers from 0 to 1 */
+    public Judge(LongSupplier nanoTime, DoubleSupplier random) {
+        long now = nanoTime.getAsLong();
+        this.nanoTime = nanoTime;
+        this.peers = new Peers<>(random, now);
+        this.accounts = new Accounts(usual, random, now);
+        this.zone = new ZoneWatch(random, now);
+        this.lastCall = now;
+        this.lastTrouble = now - CALM;
+    }
+
+    /** Until this is called, only instances that say that they are unhealthy are avoided. */
+    public void start() {
+        change(now -> judging = true);
+    }
+
+    /** Reads the instances that members offer, when it is this task's turn. Others become known by being called. */
+    public void list(Supplier<Map<K, SelfReport>> reports) {
+        change(now -> peers.list(reports.get(), now));
+    }
+
+    /** Tells that calls cannot be spread as the ruling demands. */
+    public void foundNoOtherZone() {
+        change(now -> accounts.pause(Trouble.ZONE, now));
+    }
+
+    /** The same object until something changes. */
+    public Ruling<K> ruling() {
+        return ruling;
+    }
+
+    /** Changes whenever the order of turns should, so that no instance gets all calls of a kind that is bad anywhere. */
+    public int order() {
+        return peers.order;
+    }
+
+    /** Notes which kind of calls an instance gets. It is compared only with those that have recently had the same. */
+    public void offered(K key, int kind) {
+        CalledInstance instance = peers.of(key, nanoTime.getAsLong());
+        instance.gets(1 + Math.floorMod(kind, 255));
+        instance.remote = false;
+    }
+
+    /** Why a call should not go to the instance whose turn it is; null if it should, perhaps as a trial. */
+    public @Nullable Trouble objection(K turn, boolean idempotent) {
+        Ruling<K> known = ruling;
+        Trouble trouble = known.avoided().get(turn);
+        if (trouble == null) {
+            return known.spreads() ? Trouble.ZONE : null;
+        }
+        long now = nanoTime.getAsLong();
+        return peers.of(turn, now).takesCall(idempotent || trouble == Trouble.SLOW, now) ? null : trouble;
+    }
+
+    /** For clients that cannot make single trials: whether an instance should get no calls at all. */
+    public boolean rests(K key) {
+        long now = nanoTime.getAsLong();
+        return ruling.avoided().containsKey(key) && peers.of(key, now).rests(now);
+    }
+
+    /**
+     * Whether an instance has stopped answering, which the accounts would learn only from timeouts. Its calls may just be
+     * of a slow kind, so it takes those of a failing instance until it is proven to be slower than its peers.
+     */
+    public boolean isTooSilentFor(Trouble why, K key) {
+        CalledInstance instance = peers.all.get(key);
+        return instance != null
+                && instance.unanswered >= Results.FEW
+                && (why != Trouble.FAILING || instance.lateness.isProven());
+    }
+
+    /**
+     * Records that a call goes to another instance than the one whose turn it is.
+     *
+     * @param share the share of the caller's zone in all instances if the call leaves it, else 1
+     */
+    public void moved(Trouble why, K from, K to, double share) {
+        run(now -> {
+            CalledInstance source = peers.of(from, now);
+            CalledInstance target = peers.of(to, now);
+            target.remote = share < 1;
+            if (target.remote) {
+                target.gets(source.lastKind());
+            }
+            double fails = why == Trouble.FAILING ? source.failures.results.rateAmongLast(5) : 0;
+            accounts.moved(why, source, target, why == Trouble.ZONE && target.remote ? zone.loss() : fails, share, now);
+        });
+    }
+
+    /** Records that a call begins. Any object may stand for it until it ends; the object is not kept. */
+    public void started(K key, Object call) {
+        int id = System.identityHashCode(call);
+        run(now -> {
+            CalledInstance instance = peers.of(key, now);
+            usual.started(now - lastCall, peers.all.size());
+            lastCall = now;
+            peers.called(instance, now);
+            open.start(id, instance, now);
+        });
+    }
+
+    /** Does nothing if the call has ended before. A call may also be abandoned without this. */
+    public void ended(Object call, Outcome outcome) {
+        int id = System.identityHashCode(call);
+        run(now -> {
+            OpenCalls.Call ended = open.end(id);
+            if (ended != null) {
+                ended(ended, outcome, now);
+            }
+        });
+    }
+
+    private void change(LongConsumer task) {
+        run(task.andThen(now -> outdated = true));
+    }
+
+    private void run(LongConsumer task) {
+        long now = nanoTime.getAsLong();
+        serial.run(() -> {
+            for (OpenCalls.Call late; (late = open.nextLate(now - usual.latency.lateAfter())) != null; ) {
+                late(late.instance(), now);
+            }
+            task.accept(now);
+            if (peers.forgetIdle(now) || outdated || spreads(now) != ruling.spreads() || accounts.changed) {
+                rule(now);
+            }
+        });
+    }
+
+    @SuppressWarnings("NonAtomicVolatileUpdate") // there is one writer at a time
+    private void late(CalledInstance instance, long now) {
+        Trouble before = troubleOf(instance);
+        instance.unanswered++;
+        peers.late(instance, now);
+        outdated |= troubleOf(instance) != before;
+        if (tellsOfZone(instance)) {
+            zone.late(now);
+        }
+    }
+
+    private void ended(OpenCalls.Call call, Outcome reported, long now) {
+        CalledInstance instance = call.instance();
+        long duration = now - call.began();
+        Outcome outcome = reported != Outcome.ABANDONED
+                ? reported
+                : usual.delayOf(instance, duration) > 0 ? Outcome.FAILED : Outcome.SHED;
+        // Instances may fail together, and avoiding the first must not be blamed for the failures of the others.
+        if (!instance.avoided && outcome != Outcome.REJECTED && !instance.failures.isGrowing()) {
+            book(call, outcome, now);
+        }
+        Trouble before = troubleOf(instance);
+        instance.rejections.add(outcome == Outcome.REJECTED);
+        if (outcome == Outcome.FAILED) {
+            peers.failed(instance, now);
+        } else {
+            instance.failures.addGood();
+        }
+        if (outcome == Outcome.SUCCEEDED) {
+            instance.contradicted = true;
+            if (!instance.isSick()) {
+                usual.latency.add(duration);
+            }
+            if (!call.late()) {
+                instance.wasQuick();
+            }
+        }
+        instance.ended(outcome == Outcome.FAILED, now);
+        outdated |= troubleOf(instance) != before;
+    }
+
+    /** A call that the other instances would lose anyway may as well show whether a failing one has recovered. */
+    private void book(OpenCalls.Call call, Outcome outcome, long now) {
+        CalledInstance instance = call.instance();
+        lastTrouble = troubled ? now : lastTrouble;
+        boolean calm = now - lastTrouble >= CALM;
+        if (accounts.book(instance, outcome, call.began(), calm, now)) {
+            ruling.avoided().forEach((key, trouble) -> {
+                if (trouble == Trouble.FAILING) {
+                    peers.of(key, now).retest(now);
+                }
+            });
+        }
+        usual.add(instance, outcome, now - call.began(), calm, !ruling.avoided().isEmpty() || ruling.spreads());
+        if (tellsOfZone(instance)) {
+            zone.ended(outcome.mayComeFromLoad(), call.late(), now);
+        }
+    }
+
+    private boolean tellsOfZone(CalledInstance instance) {
+        return judging
+                && !instance.avoided
+                && !instance.remote
+                && !ruling.spreads()
+                && !accounts.isPaused(Trouble.ZONE);
+    }
+
+    private boolean spreads(long now) {
+        return zone.spreads(now) && !accounts.isPaused(Trouble.ZONE);
+    }
+
+    private @Nullable Trouble troubleOf(CalledInstance instance) {
+        if (instance.failures.isProven() && (judging || instance.unhealthy)) {
+            return Trouble.FAILING;
+        }
+        if (instance.unhealthy) {
+            return Trouble.UNHEALTHY;
+        }
+        return judging && instance.lateness.isProven() ? Trouble.SLOW : null;
+    }
+
+    /** Decides on the worst instances first. */
+    private void rule(long now) {
+        Map<K, Trouble> avoided = new HashMap<>();
+        Set<Trouble> paused = EnumSet.noneOf(Trouble.class);
+        troubled = spreads(now);
+        for (Trouble kind : List.of(Trouble.FAILING, Trouble.UNHEALTHY, Trouble.SLOW)) {
+            boolean allowed = !accounts.isPaused(kind)
+                    && !accounts.hesitates()
+                    && !(kind == Trouble.UNHEALTHY && peers.doMostReport(SelfReport::unhealthy));
+            peers.all.forEach((key, instance) -> {
+                troubled |= troubleOf(instance) == kind;
+                if (troubleOf(instance) == kind && allowed && avoided.size() < limitFor(instance)) {
+                    avoided.put(key, kind);
+                }
+            });
+            paused.addAll(accounts.isPaused(kind) ? Set.of(kind) : Set.of());
+        }
+        peers.all.forEach((key, instance) -> instance.avoided = avoided.containsKey(key));
+        accounts.nowMoving(avoided.values(), spreads(now));
+        outdated = false;
+        Ruling<K> next = new Ruling<>(avoided, spreads(now), paused);
+        ruling = next.equals(ruling) ? ruling : next;
+    }
+
+    /** Half of the instances may be avoided, or two thirds if they both fail and say that they are unhealthy. */
+    private int limitFor(CalledInstance instance) {
+        return instance.unhealthy && instance.failures.isProven() ? 2 * peers.all.size() / 3 : peers.all.size() / 2;
+    }
+}

@@ -1,0 +1,131 @@
+package io.gossip.spring.boot.loadbalancer.internal.sickness;
+
+import io.gossip.spring.boot.internal.SelfReport;
+import java.time.Duration;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.DoubleSupplier;
+import java.util.function.Function;
+import java.util.function.Predicate;
+
+/** The instances of a service, and the {@link Evidence} that each is worse than the others. */
+final class Peers<K> {
+
+    /** Instances of other registries are forgotten this long after their last call. */
+    private static final long FORGET = Duration.ofMinutes(10).toNanos();
+
+    /** Keeps a failed call cheap in a large service. */
+    private static final int MOST_PEERS = 64;
+
+    final Map<K, CalledInstance> all = new ConcurrentHashMap<>();
+
+    /** Changes whenever an instance has a bad call although it already looks worse than its peers. */
+    volatile int order;
+
+    private final DoubleSupplier random;
+    private Map<K, SelfReport> listed = Map.of();
+    private long lastCleanUp;
+    private long calls;
+
+    Peers(DoubleSupplier random, long now) {
+        this.random = random;
+        this.lastCleanUp = now;
+    }
+
+    CalledInstance of(K key, long now) {
+        CalledInstance known = all.get(key);
+        return known != null ? known : all.computeIfAbsent(key, unknown -> new CalledInstance(random, now));
+    }
+
+    /** Whether more than half of the instances report the same, which then has a common cause. */
+    boolean doMostReport(Predicate<SelfReport> what) {
+        return listed.values().stream().filter(what).count() > all.size() / 2;
+    }
+
+    void list(Map<K, SelfReport> reports, long now) {
+        listed.keySet().stream().filter(key -> !reports.containsKey(key)).forEach(all::remove);
+        listed = reports;
+        reports.keySet().forEach(key -> of(key, now));
+        boolean believesErrors = !doMostReport(SelfReport::failing);
+        reports.forEach((key, report) -> {
+            CalledInstance instance = of(key, now);
+            boolean failing = report.failing() && believesErrors;
+            boolean withdrawn = (instance.unhealthy && !report.unhealthy()) || (instance.reportsErrors && !failing);
+            instance.unhealthy = report.unhealthy();
+            instance.contradicted &= instance.reportsErrors;
+            instance.reportsErrors = failing;
+            if (withdrawn && !instance.unhealthy && instance.isSick()) {
+                instance.retest(now);
+            } else if (!instance.failures.isProven()) {
+                confirmReport(instance, now);
+            }
+        });
+    }
+
+    /** Returns whether there was any instance to forget. */
+    boolean forgetIdle(long now) {
+        if (now - lastCleanUp < FORGET) {
+            return false;
+        }
+        lastCleanUp = now;
+        return all.entrySet()
+                .removeIf(any -> now - any.getValue().lastCall > FORGET && !listed.containsKey(any.getKey()));
+    }
+
+    void called(CalledInstance instance, long now) {
+        instance.lastGap = ++calls - instance.lastNumber;
+        instance.lastNumber = calls;
+        instance.lastCall = now;
+    }
+
+    void failed(CalledInstance instance, long now) {
+        if (addBad(instance, any -> any.failures)) {
+            instance.isStillFailing(now);
+        } else {
+            confirmReport(instance, now);
+        }
+    }
+
+    void late(CalledInstance instance, long now) {
+        if (addBad(instance, any -> any.lateness)) {
+            instance.isStillSlow(now);
+        }
+    }
+
+    /** One broken caller can cause a report, so it counts only while this caller sees the same. */
+    private void confirmReport(CalledInstance instance, long now) {
+        if (instance.reportsErrors
+                && !instance.contradicted
+                && instance.failures.results.badAmongLast(1) == 1
+                && rateOfPeers(instance, any -> any.failures) <= 2 * Evidence.NEGLIGIBLE) {
+            instance.failures.prove();
+            instance.isStillFailing(now);
+        }
+    }
+
+    private boolean addBad(CalledInstance instance, Function<CalledInstance, Evidence> kind) {
+        Evidence evidence = kind.apply(instance);
+        if (evidence.isSuspicious() && (instance.avoided || !evidence.isProven())) {
+            order = (int) (random.getAsDouble() * Integer.MAX_VALUE);
+        }
+        return evidence.addBad(rateOfPeers(instance, kind));
+    }
+
+    /**
+     * The median share of bad calls, or NaN if there is no peer. Peers are the instances that get the same kind of calls
+     * at the moment, so a sudden rise shows in their last few.
+     */
+    private double rateOfPeers(CalledInstance instance, Function<CalledInstance, Evidence> kind) {
+        long oldest = calls - 4 * Math.max(all.size(), instance.lastGap);
+        double[] rates = all.values().stream()
+                .filter(peer -> peer != instance && peer.lastNumber >= oldest && peer.getsCallsLike(instance))
+                .filter(peer -> !peer.unhealthy && !peer.failures.isProven())
+                .map(kind)
+                .filter(evidence -> !evidence.isProven() && evidence.results.size() > 0)
+                .limit(MOST_PEERS)
+                .mapToDouble(evidence -> Math.max(evidence.results.usually(0), evidence.results.now()))
+                .sorted()
+                .toArray();
+        return rates.length == 0 ? Double.NaN : (rates[(rates.length - 1) / 2] + rates[rates.length / 2]) / 2;
+    }
+}

@@ -1,0 +1,13 @@
+package io.gossip.spring.boot.loadbalancer.internal.sickness;
+
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * What the calls of a service do now.
+ *
+ * @param avoided the instances that they avoid, and why
+ * @param spreads whether they are spread over all zones
+ * @param paused the troubles for which no instance is avoided, because that has not paid
+ */
+public record Ruling<K>(Map<K, Trouble> avoided, boolean spreads, Set<Trouble> paused) {}

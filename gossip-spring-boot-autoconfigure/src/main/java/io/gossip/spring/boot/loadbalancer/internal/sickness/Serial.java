@@ -1,0 +1,27 @@
+package io.gossip.spring.boot.loadbalancer.internal.sickness;
+
+import java.util.Objects;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicBoolean;
+
+/**
+ * Runs short tasks one after another on the threads that submit them. No thread waits: one that finds another at work
+ * leaves its task to that one.
+ */
+final class Serial {
+
+    private final Queue<Runnable> waiting = new ConcurrentLinkedQueue<>();
+    private final AtomicBoolean busy = new AtomicBoolean();
+
+    void run(Runnable task) {
+        waiting.add(task);
+        while (!waiting.isEmpty() && busy.compareAndSet(false, true)) {
+            try {
+                Objects.requireNonNullElse(waiting.poll(), () -> {}).run();
+            } finally {
+                busy.set(false);
+            }
+        }
+    }
+}

@@ -1,0 +1,131 @@
+package io.gossip.spring.boot.loadbalancer.simulation;
+
+import io.gossip.spring.boot.discovery.GossipServiceInstance;
+import io.gossip.spring.boot.internal.Outcome;
+import io.gossip.spring.boot.internal.SelfReport;
+import io.gossip.spring.boot.internal.ServedCalls;
+import java.util.HashMap;
+import java.util.Map;
+import org.springframework.cloud.client.ServiceInstance;
+
+/** A simulated server with a limited capacity. Times are in seconds. */
+final class Instance {
+
+    /** What happens to calls beyond the capacity. */
+    enum Overload {
+        QUEUE,
+        STATUS_503,
+        STATUS_429
+    }
+
+    record Answer(int status, double seconds) {}
+
+    private static final double REFUSAL_SECONDS = 0.002;
+
+    final int number;
+    int zone;
+    int weight = 1;
+
+    /** Calls a second, and how many more it takes in a burst. */
+    double capacity = 1e6;
+
+    double burst = 10;
+    Overload overload = Overload.QUEUE;
+
+    double failureRate;
+    double rejectionRate;
+    double addedSeconds;
+
+    /** Divides its capacity and multiplies the time of its calls. */
+    double slowdown = 1;
+
+    /** So many further calls take {@link #coldSeconds} longer. */
+    int coldCalls;
+
+    double coldSeconds = 0.3;
+
+    /** After a rest of this length, it is cold for {@link #callsAfterRest} calls. */
+    double coolsAfter = Double.POSITIVE_INFINITY;
+
+    int callsAfterRest = 1;
+
+    /** It stands still for this long every six seconds. */
+    double stallSeconds;
+
+    private final Traffic traffic;
+    private final ServedCalls served;
+    private final Map<String, String> reports = new HashMap<>();
+    private double backlog;
+    private double lastCall;
+    private boolean reportsErrors;
+
+    Instance(int number, Traffic traffic) {
+        this.number = number;
+        this.traffic = traffic;
+        this.served = new ServedCalls(traffic::nanos);
+        served.onAlarm(() -> {
+            if (traffic.reporting && !reportsErrors) {
+                checkErrors();
+            }
+        });
+    }
+
+    /** Works off a call even if its caller has given up. */
+    Answer answer(Traffic.Kind kind, double luck, double now) {
+        double rate = capacity / slowdown;
+        if (now - lastCall > coolsAfter) {
+            coldCalls = callsAfterRest;
+        }
+        backlog = Math.max(0, backlog - (now - lastCall) * rate);
+        lastCall = now;
+        if (luck < failureRate || 1 - luck < rejectionRate) {
+            return new Answer(luck < failureRate ? 500 : 401, REFUSAL_SECONDS);
+        }
+        double waits = Math.max(0, backlog - burst) / rate;
+        if (overload != Overload.QUEUE && backlog >= burst) {
+            return new Answer(overload == Overload.STATUS_503 ? 503 : 429, REFUSAL_SECONDS);
+        }
+        if (waits < 3 * traffic.timeout) {
+            backlog++;
+        }
+        double cold = coldCalls > 0 && coldCalls-- > 0 ? coldSeconds : 0;
+        double stalls = stallSeconds > 0 ? Math.max(0, stallSeconds - (now + 2 * number) % 6) : 0;
+        return new Answer(kind.status(), waits + kind.seconds() * slowdown + addedSeconds + cold + stalls);
+    }
+
+    void served(int status) {
+        served.record(Outcome.ofHttpStatus(status));
+    }
+
+    void recover() {
+        failureRate = 0;
+        rejectionRate = 0;
+        addedSeconds = 0;
+        slowdown = 1;
+        stallSeconds = 0;
+        coldCalls = 0;
+        coolsAfter = Double.POSITIVE_INFINITY;
+    }
+
+    void report(String key, Object value) {
+        if (!value.toString().equals(reports.put(key, value.toString()))) {
+            traffic.announce();
+        }
+    }
+
+    ServiceInstance listing() {
+        Map<String, String> metadata = new HashMap<>(reports);
+        metadata.put("zone", "zone" + zone);
+        metadata.put(SelfReport.WEIGHT, Integer.toString(weight));
+        return new GossipServiceInstance(new io.gossip.discovery.ServiceInstance(
+                "i" + number, "inventory", "10.0.0.1", number + 1, false, metadata, "node-" + number));
+    }
+
+    private void checkErrors() {
+        reportsErrors = served.isFailing();
+        report(SelfReport.FAILING, reportsErrors);
+        if (reportsErrors) {
+            traffic.after(1, this::checkErrors);
+        }
+    }
+}

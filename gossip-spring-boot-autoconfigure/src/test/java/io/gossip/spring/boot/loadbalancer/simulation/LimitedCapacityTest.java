@@ -1,0 +1,128 @@
+package io.gossip.spring.boot.loadbalancer.simulation;
+
+import static io.gossip.spring.boot.loadbalancer.simulation.Traffic.lost;
+import static io.gossip.spring.boot.loadbalancer.simulation.Traffic.reaching;
+import static io.gossip.spring.boot.loadbalancer.simulation.Traffic.withSeeds;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.withinPercentage;
+
+import io.gossip.spring.boot.internal.SelfReport;
+import io.gossip.spring.boot.loadbalancer.simulation.Instance.Overload;
+import io.gossip.spring.boot.loadbalancer.simulation.Traffic.Call;
+import io.gossip.spring.boot.loadbalancer.simulation.Traffic.Kind;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Situations in which moving calls can do harm. {@link RandomServicesTest} looks for more. */
+@ExtendWith(QuietLog.class)
+class LimitedCapacityTest {
+
+    @Test
+    void anInstanceThatRejectsCallsQuicklyDoesNotMakeTheOtherLookSlow() {
+        withSeeds(2, traffic -> {
+            traffic.kinds = call -> new Kind(0.25, 200);
+            traffic.callers(1, 50).run(10);
+            traffic.instance(0).rejectionRate = 1;
+
+            assertThat(lost(traffic.run(200))).isCloseTo(5_000L, withinPercentage(1));
+        });
+    }
+
+    @Test
+    void doesNotMoveTheCallsOfASlowInstanceToOneThatRejectsThem() {
+        withSeeds(3, traffic -> {
+            traffic.callers(1, 50).run(10);
+            traffic.instance(0).addedSeconds = 0.3;
+            traffic.instance(1).rejectionRate = 1;
+
+            assertThat(lost(traffic.run(200))).isCloseTo(3_333L, withinPercentage(1));
+        });
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aSlowInstanceKeepsItsShareIfTheOthersCannotTakeIt(Overload overload) {
+        withSeeds(3, traffic -> {
+            traffic.limit(12, overload).callers(1, 30).run(20);
+            traffic.instance(0).addedSeconds = 0.5;
+
+            assertThat(lost(traffic.run(300))).as("of 9,000").isLessThan(15);
+        });
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void anUnhealthyInstanceKeepsItsShareIfTheOthersCannotTakeIt(Overload overload) {
+        withSeeds(3, traffic -> {
+            traffic.limit(12, overload).callers(1, 30).run(20);
+            traffic.instance(0).report(SelfReport.UNHEALTHY, true);
+
+            assertThat(lost(traffic.run(300))).as("of 9,000").isLessThan(15);
+        });
+    }
+
+    @Test
+    void savingsFromAFailingInstanceDoNotPayForAvoidingASlowOne() {
+        withSeeds(4, traffic -> {
+            traffic.limit(17, Overload.STATUS_503).callers(1, 40).run(20);
+            traffic.instance(0).failureRate = 1;
+            traffic.instance(1).addedSeconds = 0.5;
+
+            assertThat(lost(traffic.run(300))).as("of 12,000").isLessThan(80);
+        });
+    }
+
+    @Test
+    void keepsAvoidingAFailingInstanceIfTheOthersShedLessThanItWouldLose() {
+        withSeeds(3, traffic -> {
+            traffic.limit(12, Overload.STATUS_503).callers(1, 30).run(20);
+            traffic.instance(0).failureRate = 1;
+
+            assertThat(lost(traffic.run(300))).as("round robin loses 3,000").isLessThan(2_000);
+
+            traffic.recover();
+            traffic.run(2);
+            assertThat(lost(traffic.run(20))).as("after its recovery").isZero();
+        });
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 10, 100})
+    @Tag("slow")
+    void nothingOscillatesAt90PercentLoad(int callers) {
+        withSeeds(3, traffic -> {
+            List<Call> calls = at90Percent(traffic, callers).run(60);
+
+            assertThat(lost(calls)).isZero();
+            assertThat(reaching(0, calls)).isCloseTo(calls.size() / 3L, withinPercentage(1));
+        });
+    }
+
+    /** The rest cannot carry the load, so avoiding the instance for good would make all calls time out. */
+    @ParameterizedTest
+    @CsvSource({"3, 1", "3, 10", "3, 100", "5, 10"})
+    @Tag("slow")
+    void doesNotCollapseAt90PercentLoadWithAFailingInstance(int instances, int callers) {
+        withSeeds(instances, traffic -> {
+            at90Percent(traffic, callers).run(20);
+            traffic.instance(0).failureRate = 1;
+
+            List<Call> calls = traffic.run(120);
+
+            assertThat((double) lost(calls) / calls.size()).isLessThan(1.0 / instances + 0.02);
+        });
+    }
+
+    /** Each instance can answer 100 calls a second. */
+    private static Traffic at90Percent(Traffic traffic, int callers) {
+        traffic.regular = false;
+        traffic.kinds = call -> new Kind(0.02 * traffic.random.nextExponential(), 200);
+        return traffic.limit(100, Overload.QUEUE).callers(callers, 90.0 * traffic.instances.size());
+    }
+}

@@ -1,0 +1,262 @@
+package io.gossip.spring.boot.loadbalancer.simulation;
+
+import io.gossip.spring.boot.internal.Outcome;
+import io.gossip.spring.boot.internal.SelfReport;
+import io.gossip.spring.boot.loadbalancer.simulation.Instance.Overload;
+import io.gossip.spring.boot.loadbalancer.simulation.Traffic.Kind;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+import java.util.SplittableRandom;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
+
+/** A service, its callers and what happens to it, all drawn from a seed. */
+final class RandomService {
+
+    enum Fault {
+        ERRORS,
+        SOME_ERRORS,
+        REJECTIONS,
+        SOME_REJECTIONS,
+        HANGING,
+        SLOWNESS,
+        LESS_CAPACITY,
+        SLOWNESS_AFTER_RESTS,
+        STALLS,
+        FAILED_HEALTH_CHECK,
+        FAILED_HEALTH_CHECK_AND_ERRORS,
+        BROKEN_CALLER
+    }
+
+    /** Enough for two points to be more than a few calls of each caller. */
+    private static final int FEWEST_CALLS = 6_000;
+
+    private static final double FEWEST_SECONDS = 120;
+
+    final Traffic traffic;
+    final double seconds;
+
+    private final SplittableRandom random;
+    private final List<String> words = new ArrayList<>();
+    private double latency;
+    private final int zones;
+    private boolean mayShrink = true;
+
+    RandomService(long seed, boolean avoiding) {
+        random = new SplittableRandom(seed);
+        int size = random.nextBoolean() ? 2 + random.nextInt(3) : (int) between(2, 51);
+        double rate = between(1 / 60.0, 1000);
+        latency = oneOf(0.005, 0.05, 0.25);
+        zones = Math.min(size, oneOf(1, 1, 2, 3));
+        int callers = random.nextBoolean() ? 1 : 1 + random.nextInt(20);
+        seconds = Math.max(FEWEST_SECONDS, FEWEST_CALLS / rate);
+        traffic = new Traffic(random.nextLong(), size);
+        traffic.avoiding = avoiding;
+        say("%d instances get %.3g calls a second for %.0f s.", size, rate, seconds);
+        planCallers(callers, rate);
+        planCalls();
+        for (int i = oneOf(0, 1, 1, 1, 2, 2, 3); i > 0; i--) {
+            planFault();
+        }
+        switch (random.nextInt(6)) {
+            case 0 -> planRollingUpdate();
+            case 1 -> planScaling();
+            default -> {}
+        }
+    }
+
+    List<Traffic.Call> run() {
+        return traffic.run(seconds);
+    }
+
+    @Override
+    public String toString() {
+        return String.join("\n", words);
+    }
+
+    private void planCalls() {
+        double slow = oneOf(0.0, 0.0, 0.1, 0.4);
+        double errors = oneOf(0.0, 0.0, 0.0, 0.02, 0.1);
+        double notFound = oneOf(0.0, 0.0, 0.2);
+        boolean tail = random.nextInt(3) == 0;
+        traffic.timeout = Math.max(oneOf(1.0, 5.0, 30.0), latency * (slow > 0 ? 60 : 12));
+        traffic.onTimeout = oneOf(Outcome.FAILED, Outcome.ABANDONED);
+        traffic.idempotent = random.nextInt(4) > 0;
+        traffic.regular = random.nextInt(4) == 0;
+        traffic.reporting = random.nextInt(4) > 0;
+        SplittableRandom luck = random.split();
+        traffic.kinds = call -> {
+            double status = luck.nextDouble();
+            double spread = tail ? luck.nextExponential() : 0.7 + 0.6 * luck.nextDouble();
+            return new Kind(
+                    latency * spread * (luck.nextDouble() < slow ? 20 : 1),
+                    status < errors ? 500 : status < errors + notFound ? 404 : 200);
+        };
+        say(
+                "Calls are %s, come %s, take %.0f ms%s, and are %s after %.0f s.",
+                traffic.idempotent ? "GETs" : "POSTs",
+                traffic.regular ? "regularly" : "at random",
+                1000 * latency,
+                tail ? " with a long tail" : "",
+                traffic.onTimeout == Outcome.FAILED ? "timed out" : "cancelled",
+                traffic.timeout);
+        say(
+                "Anywhere, %.0f %% take 20 times as long, %.0f %% get 500, and %.0f %% get 404. Instances %s errors.",
+                100 * slow, 100 * errors, 100 * notFound, traffic.reporting ? "report" : "do not report");
+    }
+
+    /** Gives each instance the capacity that the busiest one needs, in proportion to its weight. */
+    private void planCallers(int callers, double rate) {
+        traffic.weighted = random.nextInt(5) == 0;
+        traffic.distance = zones == 1 ? 0 : oneOf(0.001, 0.03, 0.2);
+        boolean even = random.nextBoolean();
+        double[] weights = new double[zones];
+        for (Instance instance : traffic.instances) {
+            instance.zone = even || instance.number < zones ? instance.number % zones : random.nextInt(zones);
+            instance.weight = traffic.weighted ? oneOf(1, 1, 2, 5) : 1;
+            weights[instance.zone] += instance.weight;
+        }
+        int zonesOfCallers = oneOf(1, zones);
+        double[] parts = random.doubles(callers, 0.2, 1).toArray();
+        double sum = Arrays.stream(parts).sum();
+        double[] loads = new double[zones];
+        for (int i = 0; i < callers; i++) {
+            traffic.caller(zones == 1 ? Traffic.NO_ZONE : i % zonesOfCallers, rate * parts[i] / sum);
+            loads[i % zonesOfCallers] += rate * parts[i] / sum;
+        }
+        double use = oneOf(0.1, 0.4, 0.6, 0.8, 0.9, 1.1);
+        double busiest = IntStream.range(0, zones)
+                .mapToDouble(zone -> loads[zone] / weights[zone])
+                .max()
+                .orElseThrow();
+        Overload overload = oneOf(Overload.values());
+        if (overload == Overload.QUEUE) {
+            // A queue needs busy threads, and one that is always beyond its capacity loses all calls in the end anyway.
+            use = Math.min(use, 0.9);
+            mayShrink = use <= 0.4;
+            latency = Math.max(latency, use / busiest);
+        }
+        for (Instance instance : traffic.instances) {
+            instance.capacity = busiest * instance.weight / use;
+            instance.burst = Math.max(10, instance.capacity / 2);
+            instance.overload = overload;
+        }
+        say(
+                "%d callers in %d of %d zones, %.0f ms apart, use up to %.0f %% of the capacity; beyond it: %s.",
+                callers, zonesOfCallers, zones, 1000 * traffic.distance, 100 * use, name(overload));
+        say(
+                "The instances have the zones %s and the weights %s.",
+                traffic.instances.stream().map(any -> any.zone).toList(),
+                traffic.instances.stream().map(any -> any.weight).toList());
+    }
+
+    private void planFault() {
+        Fault fault = oneOf(Fault.values());
+        List<Instance> all = traffic.listed();
+        int count = oneOf(1, 1, 1 + random.nextInt(all.size() / 2), 1 + random.nextInt(all.size()), all.size());
+        int first = random.nextInt(all.size());
+        List<Instance> hit = zones > 1 && random.nextInt(3) == 0
+                ? all.stream().filter(any -> any.zone == first % zones).toList()
+                : IntStream.range(first, first + count)
+                        .mapToObj(i -> all.get(i % all.size()))
+                        .toList();
+        double begin = random.nextInt(8) == 0 ? 0 : seconds * random.nextDouble(0.1, 0.6);
+        double end = random.nextBoolean() ? seconds : begin + (seconds - begin) * random.nextDouble();
+        double delay = Math.max(0.3, 12 * latency);
+        double part = oneOf(0.1, 0.3, 0.6);
+        for (Instance instance : hit) {
+            // Health checks run every three seconds.
+            double lag = random.nextDouble(3);
+            Consumer<Boolean> health = on -> traffic.after(lag, () -> instance.report(SelfReport.UNHEALTHY, on));
+            Consumer<Boolean> change = switch (fault) {
+                case ERRORS -> on -> instance.failureRate = on ? 1 : 0;
+                case SOME_ERRORS -> on -> instance.failureRate = on ? part : 0;
+                case REJECTIONS -> on -> instance.rejectionRate = on ? 1 : 0;
+                case SOME_REJECTIONS -> on -> instance.rejectionRate = on ? part : 0;
+                case HANGING -> on -> instance.addedSeconds = on ? 1e6 : 0;
+                case SLOWNESS -> on -> instance.addedSeconds = on ? delay : 0;
+                case LESS_CAPACITY -> on -> instance.slowdown = on ? 1 / part : 1;
+                case SLOWNESS_AFTER_RESTS ->
+                    on -> {
+                        instance.coolsAfter = on ? 0.5 : Double.POSITIVE_INFINITY;
+                        instance.coldCalls = on ? 10 : 0;
+                        instance.coldSeconds = delay;
+                    };
+                case STALLS -> on -> instance.stallSeconds = on ? 0.4 : 0;
+                case FAILED_HEALTH_CHECK -> health;
+                case FAILED_HEALTH_CHECK_AND_ERRORS -> health.andThen(on -> instance.failureRate = on ? 1 : 0);
+                case BROKEN_CALLER -> on -> instance.report(SelfReport.FAILING, on);
+            };
+            traffic.after(begin, () -> change.accept(true));
+            traffic.after(end, () -> change.accept(false));
+        }
+        say(
+                "From %.0f to %.0f s, the instances %s have %s%s.",
+                begin,
+                end,
+                hit.stream().map(any -> any.number).toList(),
+                name(fault),
+                fault.name().startsWith("SOME") || fault == Fault.LESS_CAPACITY ? " (" + part + ")" : "");
+    }
+
+    private void planRollingUpdate() {
+        double begin = seconds * random.nextDouble(0.1, 0.5);
+        double step = seconds * random.nextDouble(0.1, 0.4) / traffic.instances.size();
+        double warmUp = oneOf(0.0, 0.0, 20.0);
+        for (Instance old : traffic.listed()) {
+            traffic.after(begin + old.number * step, () -> {
+                startLike(old, warmUp);
+                traffic.stop(old);
+            });
+        }
+        say("From %.0f s, a cold instance with a warm-up of %.0f s replaces one every %.1f s.", begin, warmUp, step);
+    }
+
+    private void planScaling() {
+        double time = seconds * random.nextDouble(0.2, 0.8);
+        List<Instance> all = traffic.listed();
+        int count = 1 + random.nextInt(all.size() / 2);
+        boolean up = random.nextBoolean() || !mayShrink;
+        traffic.after(
+                time,
+                () -> all.subList(all.size() - count, all.size())
+                        .forEach(up ? old -> startLike(old, 0) : traffic::stop));
+        say("At %.0f s, the last %d instances %s.", time, count, up ? "get a cold twin" : "stop");
+    }
+
+    private void startLike(Instance old, double warmUp) {
+        Instance instance = traffic.startInstance();
+        instance.zone = old.zone;
+        instance.weight = old.weight;
+        instance.capacity = old.capacity;
+        instance.burst = old.burst;
+        instance.overload = old.overload;
+        instance.coldCalls = 60;
+        instance.coldSeconds = Math.max(0.3, 12 * latency);
+        List<Integer> steps = warmUp > 0 ? List.of(10, 25, 50, 75, 100) : List.of();
+        for (int step : steps) {
+            traffic.after(warmUp * steps.indexOf(step) / 4, () -> instance.report(SelfReport.WARMTH, step));
+        }
+    }
+
+    /** Each order of magnitude is as likely as any other. */
+    private double between(double least, double most) {
+        return Math.exp(random.nextDouble(Math.log(least), Math.log(most)));
+    }
+
+    @SafeVarargs
+    private <T> T oneOf(T... all) {
+        return all[random.nextInt(all.length)];
+    }
+
+    private static String name(Enum<?> constant) {
+        return constant.name().toLowerCase(Locale.ROOT).replace('_', ' ');
+    }
+
+    @SuppressWarnings("AnnotateFormatMethod") // the annotation is not on the class path
+    private void say(String format, Object... values) {
+        words.add(String.format(Locale.ROOT, format, values));
+    }
+}
