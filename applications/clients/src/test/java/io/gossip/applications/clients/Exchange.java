@@ -25,7 +25,8 @@ record Exchange(Server server, Connection connection, String line, Consumer<Requ
     /** Sends the headers of a successful answer, and a part of its body. */
     void beginAnswer() throws IOException {
         read();
-        connection.write("HTTP/1.1 200 OK\r\nContent-Type: text/plain\r\nTransfer-Encoding: chunked\r\n\r\n2\r\nsi\r\n");
+        connection.write(
+                "HTTP/1.1 200 OK\r\nContent-Type: text/plain\r\nTransfer-Encoding: chunked\r\n\r\n2\r\nsi\r\n");
     }
 
     void finishAnswer() throws IOException {

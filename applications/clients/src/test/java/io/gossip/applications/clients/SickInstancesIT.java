@@ -73,7 +73,8 @@ class SickInstancesIT {
     }
 
     static Stream<Client> clients() {
-        return Stream.of(Api.values()).flatMap(api -> api.libraries().stream().map(library -> new Client(api, library)));
+        return Stream.of(Api.values())
+                .flatMap(api -> api.libraries().stream().map(library -> new Client(api, library)));
     }
 
     /** Each library has its own way to report this. */

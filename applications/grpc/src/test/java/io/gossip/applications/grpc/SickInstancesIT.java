@@ -12,7 +12,6 @@ import io.grpc.ClientInterceptors;
 import io.grpc.Grpc;
 import io.grpc.InsecureChannelCredentials;
 import io.grpc.ManagedChannel;
-import io.grpc.ManagedChannelBuilder;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
 import io.grpc.ServerCall;
@@ -34,16 +33,12 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.boot.health.contributor.Health;
 import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.cloud.client.discovery.DiscoveryClient;
 import org.springframework.context.ConfigurableApplicationContext;
-import org.springframework.context.annotation.Bean;
-import org.springframework.grpc.client.GrpcChannelBuilderCustomizer;
 import org.springframework.grpc.client.GrpcChannelFactory;
 import org.springframework.grpc.server.GlobalServerInterceptor;
 
@@ -61,18 +56,14 @@ class SickInstancesIT {
     enum Answer {
         REGULAR,
         EXCEPTION,
-        UNAVAILABLE,
+        RESOURCE_EXHAUSTED,
         NOT_FOUND,
         NONE
     }
 
     @BeforeAll
     static void start() {
-        shop = start(
-                new SpringApplicationBuilder(ShopApplication.class, OutlierDetection.class),
-                "shop",
-                "--gossip.seeds=",
-                "--spring.grpc.client.channel.detecting.target=gossip:///billing");
+        shop = start(new SpringApplicationBuilder(ShopApplication.class), "shop", "--gossip.seeds=");
         for (String name : List.of("a", "b", "c")) {
             ConfigurableApplicationContext instance = start(
                     new SpringApplicationBuilder(BillingApplication.class, Condition.class),
@@ -125,14 +116,34 @@ class SickInstancesIT {
     }
 
     @Test
-    void unhealthyInstancesAreCalledIfTheRestCannotCope() {
+    void anUnhealthyInstanceIsCalledIfTheRestCannotCope() {
         instances.get("a").healthy = false;
-        instances.get("b").healthy = false;
-        awaitAnswers(billing, "c");
+        awaitAnswers(billing, "b", "c");
 
-        instances.get("c").answer = Answer.UNAVAILABLE;
+        instances.get("b").answer = Answer.RESOURCE_EXHAUSTED;
+        instances.get("c").answer = Answer.RESOURCE_EXHAUSTED;
 
-        awaitAnswers(billing, "a", "b", "UNAVAILABLE");
+        awaitAnswers(billing, "a", "RESOURCE_EXHAUSTED");
+    }
+
+    @Test
+    void anInstanceThatMissesItsDeadlinesIsAvoidedUntilItAnswersAgain() {
+        Channel impatient = ClientInterceptors.intercept(billing, new ShortDeadline());
+
+        instances.get("a").answer = Answer.NONE;
+        awaitAnswers(impatient, "b", "c");
+        assertThat(reports("gossip-failing")).isZero();
+
+        instances.get("a").recover();
+        awaitAnswers(impatient, "a", "b", "c");
+    }
+
+    @Test
+    void anInstanceThatRejectsCallsIsNotAvoided() {
+        instances.get("a").answer = Answer.NOT_FOUND;
+
+        assertThat(Stream.generate(() -> answer(billing)).limit(90).filter("NOT_FOUND"::equals))
+                .hasSizeGreaterThan(25);
     }
 
     @Test
@@ -161,22 +172,6 @@ class SickInstancesIT {
         } finally {
             other.shutdownNow();
             newcomer.shutdownNow();
-        }
-    }
-
-    /** The second case is why it is no default. */
-    @ParameterizedTest
-    @EnumSource(names = {"NONE", "NOT_FOUND"})
-    void theOutlierDetectionOfGrpcAvoidsAnInstanceForAnyStatusButOk(Answer answer) {
-        ManagedChannel channel = shop.getBean(GrpcChannelFactory.class).createChannel("detecting");
-        try {
-            awaitAnswers(channel, "a", "b", "c");
-
-            instances.get("a").answer = answer;
-
-            awaitAnswers(ClientInterceptors.intercept(channel, new ShortDeadline()), "b", "c");
-        } finally {
-            channel.shutdownNow();
         }
     }
 
@@ -220,34 +215,11 @@ class SickInstancesIT {
         return context;
     }
 
-    /** As in the manual. */
-    static final class OutlierDetection {
-
-        @Bean
-        <T extends ManagedChannelBuilder<T>> GrpcChannelBuilderCustomizer<T> detectOutliers() {
-            Map<String, ?> detection = Map.of(
-                    "interval",
-                    "2s",
-                    "baseEjectionTime",
-                    "10s",
-                    "maxEjectionPercent",
-                    50.0,
-                    "failurePercentageEjection",
-                    Map.of("minimumHosts", 2.0, "requestVolume", 5.0),
-                    "childPolicy",
-                    List.of(Map.of("round_robin", Map.of())));
-            return GrpcChannelBuilderCustomizer.matching(
-                    "detecting",
-                    channel -> channel.defaultServiceConfig(Map.of(
-                            "loadBalancingConfig", List.of(Map.of("outlier_detection_experimental", detection)))));
-        }
-    }
-
     private static final class ShortDeadline implements ClientInterceptor {
 
         @Override
         public <Q, A> ClientCall<Q, A> interceptCall(MethodDescriptor<Q, A> method, CallOptions options, Channel next) {
-            return next.newCall(method, options.withDeadlineAfter(100, TimeUnit.MILLISECONDS));
+            return next.newCall(method, options.withDeadlineAfter(500, TimeUnit.MILLISECONDS));
         }
     }
 
@@ -276,7 +248,7 @@ class SickInstancesIT {
                     return next.startCall(call, headers);
                 }
                 case EXCEPTION -> throw new IllegalStateException("on purpose");
-                case UNAVAILABLE -> call.close(Status.UNAVAILABLE, new Metadata());
+                case RESOURCE_EXHAUSTED -> call.close(Status.RESOURCE_EXHAUSTED, new Metadata());
                 case NOT_FOUND -> call.close(Status.NOT_FOUND, new Metadata());
                 case NONE -> {}
             }

@@ -77,7 +77,7 @@ final class ChannelCalls implements ClientInterceptor {
             answered = true;
         }
 
-        /** A deadline that passes shows here as a cancellation. To stop reading a stream of answers is no failure. */
+        /** To stop reading a stream of answers is no failure. */
         @Override
         public void streamClosed(Status status) {
             Recipient current = recipient;

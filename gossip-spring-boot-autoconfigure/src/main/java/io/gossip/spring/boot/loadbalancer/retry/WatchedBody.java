@@ -52,7 +52,7 @@ final class WatchedBody extends FilterInputStream {
     private static <T> T watch(Step<T> step, Attempts attempts) throws IOException {
         try {
             return step.run();
-        } catch (IOException e) {
+        } catch (IOException | RuntimeException e) { // Reactor Netty's stream throws the second kind
             attempts.end(Outcome.FAILED);
             throw e;
         }

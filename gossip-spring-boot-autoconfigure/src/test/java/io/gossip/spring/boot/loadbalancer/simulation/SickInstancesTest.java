@@ -148,6 +148,15 @@ class SickInstancesTest {
     }
 
     @Test
+    void anInstanceThatHasNeverBeenQuickGetsOneCallAtATime() {
+        withSeeds(3, traffic -> {
+            traffic.instance(0).addedSeconds = 0.3;
+
+            assertThat(reaching(0, traffic.callers(1, 50).run(20))).isBetween(50L, 70L);
+        });
+    }
+
+    @Test
     void aColdInstanceHasItsFirst60CallsWithin30SecondsAndThenItsShare() {
         withSeeds(2, traffic -> {
             traffic.callers(1, 50).run(10);

@@ -33,7 +33,7 @@ class ZonesTest {
             traffic.distance = distance;
             inZones(traffic, inZone).caller(0, 50).run(10);
             traffic.instances.subList(0, inZone).forEach(sickness.begin);
-            traffic.run(5);
+            assertThat(lost(traffic.run(5))).isLessThan(sickness == Sickness.ERRORS ? 8 + 7 * inZone : 60);
 
             assertThat(traffic.run(60))
                     .filteredOn(call -> call.instance() < inZone)

@@ -7,8 +7,7 @@ import io.gossip.spring.boot.loadbalancer.internal.sickness.Judge;
 import io.gossip.spring.boot.loadbalancer.internal.sickness.Trouble;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.atomic.AtomicReference;
-import org.jspecify.annotations.Nullable;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.springframework.cloud.client.ServiceInstance;
 
 /**
@@ -20,7 +19,7 @@ final class Moves {
     private final BalancedService service;
     private final Judge<Address> judge;
     private final Turns turns;
-    private final AtomicReference<@Nullable Object> logged = new AtomicReference<>();
+    private final AtomicBoolean leftZone = new AtomicBoolean();
 
     Moves(BalancedService service, Turns turns) {
         this.service = service;
@@ -31,6 +30,13 @@ final class Moves {
     /** Takes the next turn of the calls that have been moved, for any reason. */
     ServiceInstance next(List<ServiceInstance> instances) {
         return turns.next(instances);
+    }
+
+    /** Notes that a call stays with the instance whose turn it is. */
+    void stays() {
+        if (leftZone.get() && !judge.ruling().spreads()) {
+            leftZone.set(false);
+        }
     }
 
     /** Whether a moved call may leave the instances that the suppliers prefer. */
@@ -59,7 +65,7 @@ final class Moves {
         if (well.isEmpty() || turns.weightOf(all) > (trouble == Trouble.FAILING ? 3 : 2) * turns.weightOf(well)) {
             return turn;
         }
-        if (trouble == Trouble.ZONE && logged.getAndSet(judge.ruling()) != judge.ruling()) {
+        if (trouble == Trouble.ZONE && !leftZone.getAndSet(true)) {
             AvoidanceLog.writeSpreading(service.name());
         }
         ServiceInstance next = turns.next(well);

@@ -125,6 +125,7 @@ public final class RankingLoadBalancer implements ReactorServiceInstanceLoadBala
                 ? null
                 : service.judge().objection(address, isIdempotent(request));
         if (trouble == null) {
+            moves.get().stays();
             return respond(turn, request, attempts);
         }
         List<ServiceInstance> near = offered.stream().filter(usable).toList();

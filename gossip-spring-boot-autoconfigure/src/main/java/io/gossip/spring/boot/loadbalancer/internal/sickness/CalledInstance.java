@@ -107,10 +107,13 @@ final class CalledInstance {
         busyUntil.set(now);
     }
 
-    void ended(boolean failed, long now) {
+    /** Only the end of the last call that it has taken makes room for another one. */
+    void ended(boolean failed, long began, long now) {
         unanswered = 0;
         retest = retest && !failed && (failures.isProven() || lateness.isProven());
-        busyUntil.set(now);
+        if (began - lastCall >= 0) {
+            busyUntil.set(now);
+        }
     }
 
     void wasQuick() {

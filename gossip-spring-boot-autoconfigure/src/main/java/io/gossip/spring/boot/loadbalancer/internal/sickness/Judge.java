@@ -192,6 +192,9 @@ public final class Judge<K> {
         if (!instance.avoided && outcome != Outcome.REJECTED && !instance.failures.isGrowing()) {
             book(call, outcome, now);
         }
+        if (tellsOfZone(instance)) {
+            zone.ended(outcome.mayComeFromLoad(), call.late(), now);
+        }
         Trouble before = troubleOf(instance);
         instance.rejections.add(outcome == Outcome.REJECTED);
         if (outcome == Outcome.FAILED) {
@@ -208,7 +211,7 @@ public final class Judge<K> {
                 instance.wasQuick();
             }
         }
-        instance.ended(outcome == Outcome.FAILED, now);
+        instance.ended(outcome == Outcome.FAILED, call.began(), now);
         outdated |= troubleOf(instance) != before;
     }
 
@@ -225,9 +228,6 @@ public final class Judge<K> {
             });
         }
         usual.add(instance, outcome, now - call.began(), calm, !ruling.avoided().isEmpty() || ruling.spreads());
-        if (tellsOfZone(instance)) {
-            zone.ended(outcome.mayComeFromLoad(), call.late(), now);
-        }
     }
 
     private boolean tellsOfZone(CalledInstance instance) {

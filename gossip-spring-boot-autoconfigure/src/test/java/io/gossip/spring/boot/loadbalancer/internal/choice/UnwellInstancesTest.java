@@ -224,6 +224,7 @@ class UnwellInstancesTest {
         failing = 1;
 
         assertThat(shares(balancer, 500).get(1)).isLessThan(20);
+        assertThat(log.list.toString()).containsOnlyOnce("Calling inventory in all zones for a while");
     }
 
     @Test
