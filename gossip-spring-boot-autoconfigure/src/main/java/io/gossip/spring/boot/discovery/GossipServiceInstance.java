@@ -64,7 +64,7 @@ public final class GossipServiceInstance implements ServiceInstance {
      */
     @Override
     public @Nullable String getScheme() {
-        return SpringCloudWorkarounds.isBuildingUrl() ? null : isSecure() ? "https" : "http";
+        return SpringCloudWorkarounds.mayLoseScheme(this) ? null : isSecure() ? "https" : "http";
     }
 
     @Override

@@ -3,6 +3,8 @@ package io.gossip.spring.boot.internal;
 import java.lang.reflect.Field;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.springframework.cloud.client.ServiceInstance;
 import org.springframework.cloud.client.loadbalancer.LoadBalancerUriTools;
 import org.springframework.cloud.loadbalancer.core.DelegatingServiceInstanceListSupplier;
 import org.springframework.cloud.loadbalancer.core.RoundRobinLoadBalancer;
@@ -16,6 +18,8 @@ public final class SpringCloudWorkarounds {
 
     /** This class, an instance, and room for the wrappers that gateways and applications put around an instance. */
     private static final int NEAR_FRAMES = 5;
+
+    private static final ThreadLocal<@Nullable ServiceInstance> CALLED_AS_HTTP = new ThreadLocal<>();
 
     private SpringCloudWorkarounds() {}
 
@@ -39,11 +43,21 @@ public final class SpringCloudWorkarounds {
         field(DelegatingServiceInstanceListSupplier.class, "delegate").set(supplier, delegate);
     }
 
-    /** Whether the instance that calls this method is being asked for the URL of a balanced call. */
-    public static boolean isBuildingUrl() {
-        return StackWalker.getInstance()
-                .walk(frames -> frames.limit(NEAR_FRAMES)
-                        .anyMatch(frame -> frame.getClassName().equals(LoadBalancerUriTools.class.getName())));
+    /**
+     * Notes the instance to which this thread sends a call for an {@code http://} URL, or null when it is done. The
+     * instance's scheme is right for that URL, which saves a look at the stack: a third of what the starter adds to a call.
+     */
+    public static void setCalledAsHttp(@Nullable ServiceInstance instance) {
+        CALLED_AS_HTTP.set(instance);
+    }
+
+    /** Whether an instance is being asked for its scheme in order to replace that of a balanced call. */
+    @SuppressWarnings("ReferenceEquality")
+    public static boolean mayLoseScheme(ServiceInstance asked) {
+        return CALLED_AS_HTTP.get() != asked
+                && StackWalker.getInstance()
+                        .walk(frames -> frames.limit(NEAR_FRAMES)
+                                .anyMatch(frame -> frame.getClassName().equals(LoadBalancerUriTools.class.getName())));
     }
 
     private static Field field(Class<?> type, String name) throws NoSuchFieldException {

@@ -121,6 +121,10 @@ public final class Attempts {
         return tried;
     }
 
+    public @Nullable ServiceInstance last() {
+        return last;
+    }
+
     /** The instance of the last attempt, if the call may be sent again and another instance is left; else empty. */
     public Mono<ServiceInstance> lastIfRepeatable() {
         return idempotent && count < MAXIMUM ? Mono.justOrEmpty(last).filterWhen(instance -> hasUntried) : Mono.empty();

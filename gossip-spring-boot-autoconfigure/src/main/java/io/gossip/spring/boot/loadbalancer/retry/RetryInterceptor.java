@@ -1,6 +1,7 @@
 package io.gossip.spring.boot.loadbalancer.retry;
 
 import io.gossip.spring.boot.internal.Outcome;
+import io.gossip.spring.boot.internal.SpringCloudWorkarounds;
 import io.gossip.spring.boot.loadbalancer.internal.Attempts;
 import jakarta.annotation.Priority;
 import java.io.IOException;
@@ -38,8 +39,16 @@ final class RetryInterceptor implements BlockingLoadBalancerInterceptor {
     @Override
     public ClientHttpResponse intercept(HttpRequest request, byte[] body, ClientHttpRequestExecution execution)
             throws IOException {
-        ClientHttpRequestExecution attempt = undoneOnFailure(request, execution);
         Attempts attempts = new Attempts(request.getMethod().name());
+        boolean http = "http".equals(request.getURI().getScheme());
+        ClientHttpRequestExecution attempt = undoneOnFailure(request, (changed, content) -> {
+            SpringCloudWorkarounds.setCalledAsHttp(http ? attempts.last() : null);
+            try {
+                return execution.execute(changed, content);
+            } finally {
+                SpringCloudWorkarounds.setCalledAsHttp(null);
+            }
+        });
         ClientHttpResponse response =
                 calls.repeat(attempts, () -> true, () -> balancer.obtain().intercept(request, body, attempt));
         return attempts.awaitsBody() ? new WatchedResponse(response, attempts) : response;
