@@ -73,6 +73,7 @@ public final class Host {
                 callers.get(name).start(Integer.parseInt(first), hasCalled ? 1 : WARM_UP_CALLS);
                 hasCalled = true;
             }
+            case "collect" -> System.gc();
             case "stop" -> callers.get(name).stop();
             case "time" -> {
                 return Long.toString(callers.get(name).time(Integer.parseInt(first)));

@@ -71,6 +71,11 @@ final class HostProcess {
         return process.pid();
     }
 
+    /** Otherwise the next collections would copy the applications that have just started, and pause calls for up to 40 ms. */
+    void collectGarbage() {
+        ask("collect", "garbage");
+    }
+
     RemoteInstance instance(String service, int port, List<String> properties) {
         RemoteInstance instance = new RemoteInstance(this, port);
         ask(

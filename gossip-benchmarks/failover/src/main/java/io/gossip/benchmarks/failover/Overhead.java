@@ -15,8 +15,8 @@ public final class Overhead {
 
     private static final int INSTANCES = 3;
     private static final int CALLS_PER_TURN = 50;
-    private static final long WARM_UP_MILLIS = 45_000;
-    private static final long MEASURED_MILLIS = 25_000;
+    private static final long WARM_UP_MILLIS = 60_000;
+    private static final long MEASURED_MILLIS = 90_000;
     private static final List<String> FULL_JVM = List.of("-Xms256m", "-Xmx256m");
 
     private Overhead() {}

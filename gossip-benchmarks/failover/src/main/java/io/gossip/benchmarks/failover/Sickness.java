@@ -116,17 +116,24 @@ public final class Sickness {
         }
     }
 
+    /**
+     * All instances start before the first measurement, so that every balancer meets the same processes. Gossip's instances report their
+     * own trouble, so the others call instances that do not. The first round does not count: while ten new JVMs compile their code on two
+     * cores, the 99th percentile of any balancer is up to five times as high.
+     */
     private void measure(List<Balancer> balancers) {
-        List<Balancer> peers = balancers.stream()
-                .filter(balancer -> balancer != Balancer.GOSSIP)
-                .toList();
-        if (!peers.isEmpty()) {
-            // Gossip's instances report their own trouble, so the others call instances that do not.
-            List<Service> services = startServices(() -> () -> Discovery.WITHOUT_GOSSIP);
-            peers.forEach(peer -> measure(peer, services));
-        }
-        if (balancers.contains(Balancer.GOSSIP)) {
-            measure(Balancer.GOSSIP, startServices(Discovery::gossip));
+        List<Service> plain = startServices(() -> () -> Discovery.WITHOUT_GOSSIP);
+        List<Service> members = startServices(Discovery::gossip);
+        run(Balancer.GOSSIP, members);
+        for (Balancer balancer : balancers) {
+            List<Optional<Outcome>> outcomes = run(balancer, balancer == Balancer.GOSSIP ? members : plain);
+            for (int i = 0; i < scenarios.size(); i++) {
+                String name = name(balancer, scenarios.get(i));
+                Optional<Outcome> outcome = outcomes.get(i);
+                Lab.progress(name + ": "
+                        + outcome.map(Outcome::toString).orElse("not measured, because the calls did not settle"));
+                Results.write(name, outcome.stream().map(Outcome::text).toList());
+            }
         }
     }
 
@@ -161,7 +168,7 @@ public final class Sickness {
         });
     }
 
-    private void measure(Balancer balancer, List<Service> services) {
+    private List<Optional<Outcome>> run(Balancer balancer, List<Service> services) {
         Lab.progress("starting the callers of " + balancer.label);
         try (Lab own = new Lab("sick/" + Results.name(scenarios.get(0)) + "/" + Results.name(balancer))) {
             HostProcess host = own.host("callers", balancer.classPath);
@@ -173,17 +180,11 @@ public final class Sickness {
                         .toList();
                 runs.add(new Run(scenario, services.get(i).instances().get(1), callers));
             }
+            host.collectGarbage();
+            hosts.forEach(HostProcess::collectGarbage);
             Lab.progress("calling");
             runs.forEach(Run::startCalls);
-            Lab.sideBySide(runs, run -> {
-                Optional<Outcome> outcome = run.measure();
-                Lab.progress(name(balancer, run.scenario) + ": "
-                        + outcome.map(Outcome::toString).orElse("not measured, because the calls did not settle"));
-                Results.write(
-                        name(balancer, run.scenario),
-                        outcome.stream().map(Outcome::text).toList());
-                return outcome;
-            });
+            return Lab.sideBySide(runs, Run::measure);
         }
     }
 
