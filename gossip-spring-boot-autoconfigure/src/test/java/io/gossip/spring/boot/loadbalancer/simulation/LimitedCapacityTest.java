@@ -92,6 +92,45 @@ class LimitedCapacityTest {
         });
     }
 
+    @Test
+    void errorsThatHavePassedDoNotExcuseLaterLosses() {
+        withSeeds(3, traffic -> {
+            traffic.kinds = call -> new Kind(0.005, traffic.random.nextDouble() < 0.3 ? 500 : 200);
+            traffic.callers(1, 30).run(120);
+            traffic.instance(0).addedSeconds = 0.3;
+            traffic.run(10);
+            traffic.kinds = call -> new Kind(0.005, 200);
+            traffic.run(120);
+
+            assertThat(lost(traffic.limit(12, Overload.STATUS_429).run(300)))
+                    .as("of 9,000")
+                    .isLessThan(180);
+        });
+    }
+
+    /** A batch is on its way before any result is known, so the first one is the overdraft. */
+    @Test
+    void aBatchThatOverloadsTheOthersIsPaidForInFull() {
+        withSeeds(3, traffic -> {
+            traffic.limit(100, Overload.STATUS_503).callers(1, 15).run(60);
+            traffic.instances.forEach(any -> any.burst = 350);
+            traffic.instance(0).addedSeconds = 0.3;
+            long[] lost = new long[6];
+
+            for (int batch = 0; batch < lost.length; batch++) {
+                for (int call = 0; call < 1_000; call++) {
+                    traffic.after(
+                            30 + call / 10_000.0,
+                            () -> traffic.send(traffic.callers.get(0), Traffic.NO_ZONE, new Kind(0.005, 200)));
+                }
+                lost[batch] = lost(traffic.run(300));
+            }
+
+            assertThat(lost[0]).isPositive();
+            assertThat(lost).endsWith(0, 0, 0, 0, 0);
+        });
+    }
+
     @ParameterizedTest
     @ValueSource(ints = {1, 10, 100})
     @Tag("slow")

@@ -65,6 +65,9 @@ final class RandomService {
             case 1 -> planScaling();
             default -> {}
         }
+        if (random.nextInt(4) == 0) {
+            planRisingLoad();
+        }
     }
 
     List<Traffic.Call> run() {
@@ -224,6 +227,13 @@ final class RandomService {
                 () -> all.subList(all.size() - count, all.size())
                         .forEach(up ? old -> startLike(old, 0) : traffic::stop));
         say("At %.0f s, the last %d instances %s.", time, count, up ? "get a cold twin" : "stop");
+    }
+
+    private void planRisingLoad() {
+        double time = seconds * random.nextDouble(0.3, 0.7);
+        traffic.load = 0.5;
+        traffic.after(time, () -> traffic.load = 1);
+        say("Until %.0f s, there are half as many calls.", time);
     }
 
     private void startLike(Instance old, double warmUp) {

@@ -222,6 +222,43 @@ class SickInstancesTest {
     }
 
     @Test
+    void aSlowerReleaseBecomesWhatIsUsual() {
+        withSeeds(4, traffic -> {
+            traffic.callers(1, 50).run(20);
+            for (Instance old : traffic.listed()) {
+                traffic.startInstance().addedSeconds = 0.2;
+                traffic.run(15);
+                traffic.stop(old);
+            }
+
+            traffic.run(60);
+
+            assertThat(traffic.avoided()).isZero();
+        });
+    }
+
+    @Test
+    void manyQuickRejectionsDoNotMakeAnyInstanceLookSlow() {
+        withSeeds(3, traffic -> {
+            traffic.kinds = call -> new Kind(0.25, 200);
+            traffic.instance(0).rejectionRate = 0.9;
+            traffic.instance(1).rejectionRate = 0.9;
+            traffic.callers(1, 50);
+
+            for (int second = 0; second < 60; second++) {
+                traffic.run(1);
+                assertThat(traffic.avoided()).isZero();
+                assertThat(((Caller.Starter) traffic.callers.get(0))
+                                .service
+                                .judge()
+                                .ruling()
+                                .paused())
+                        .isEmpty();
+            }
+        });
+    }
+
+    @Test
     void aReportOfErrorsAloneNeverMovesACall() {
         withSeeds(3, traffic -> {
             traffic.callers(1, 50).run(1);

@@ -50,6 +50,9 @@ final class Traffic {
     /** What the load balancer learns of a timeout. */
     Outcome onTimeout = Outcome.FAILED;
 
+    /** The share of their calls that the callers make. */
+    double load = 1;
+
     boolean idempotent = true;
     boolean reporting = true;
     boolean weighted;
@@ -199,7 +202,9 @@ final class Traffic {
 
     private void call(Caller caller, int zone, double gap, int number) {
         after(regular ? gap : gap * random.nextExponential(), () -> call(caller, zone, gap, number + 1));
-        send(caller, zone, kinds.apply(number));
+        if (load == 1 || random.nextDouble() < load) {
+            send(caller, zone, kinds.apply(number));
+        }
     }
 
     /** Makes one more call now. */

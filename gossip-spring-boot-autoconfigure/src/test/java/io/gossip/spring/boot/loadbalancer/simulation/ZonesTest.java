@@ -94,6 +94,58 @@ class ZonesTest {
         });
     }
 
+    @Test
+    void callsLeaveAZoneThatStaysDownAfterAnOutageOfAll() {
+        withSeeds(6, traffic -> {
+            inZones(traffic, 2).caller(0, 50).run(20);
+            traffic.instances.forEach(Sickness.ERRORS.begin);
+            traffic.run(5);
+            traffic.instances.subList(2, 6).forEach(Instance::recover);
+            traffic.run(30);
+
+            assertThat(lost(traffic.run(60))).as("of 3,000").isLessThan(60);
+        });
+    }
+
+    @Test
+    void callsLeaveADeadZoneAlthoughSomeFailEverywhere() {
+        withSeeds(6, traffic -> {
+            traffic.kinds = call -> new Traffic.Kind(0.005, traffic.random.nextDouble() < 0.1 ? 500 : 200);
+            inZones(traffic, 2).caller(0, 50).run(20);
+            traffic.instances.subList(0, 2).forEach(Sickness.ERRORS.begin);
+
+            assertThat(lost(traffic.run(300)))
+                    .as("even shares lose 6,000 of 15,000")
+                    .isLessThan(6_300);
+        });
+    }
+
+    @Test
+    void distanceDoesNotMakeAnInstanceSlow() {
+        withSeeds(4, traffic -> {
+            traffic.distance = 0.2;
+            inZones(traffic, 2).limit(15, Overload.STATUS_429).caller(0, 50).run(60);
+
+            assertThat(traffic.avoided()).isZero();
+        });
+    }
+
+    @Test
+    void forgetsTheSicknessOfAnInstanceThatGetsNoMoreTurns() {
+        withSeeds(6, traffic -> {
+            inZones(traffic, 2).caller(0, 50).run(20);
+            traffic.instances.subList(0, 3).forEach(Sickness.ERRORS.begin);
+            traffic.run(60);
+            traffic.instances.subList(0, 2).forEach(Instance::recover);
+            traffic.run(30);
+            assertThat(traffic.avoided()).isOne();
+
+            traffic.run(150);
+
+            assertThat(traffic.avoided()).isZero();
+        });
+    }
+
     private static Traffic inZones(Traffic traffic, int inZone) {
         traffic.instances.forEach(any -> any.zone = any.number / inZone);
         return traffic;

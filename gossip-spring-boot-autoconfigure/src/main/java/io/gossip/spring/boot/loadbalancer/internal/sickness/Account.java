@@ -16,20 +16,26 @@ final class Account {
     /** The first balance, which survives one lost call. */
     private static final double START = 1.5;
 
-    /** Neither savings nor debts are kept beyond so many calls. */
+    /** Savings are not kept beyond so many calls. */
     private static final int MOST = 50;
 
+    /** The part of the calls that round robin loses which may be risked on top. */
+    private static final double STAKE = 0.04;
+
+    private final boolean saves;
     private final Backoff pause;
     private double balance = START;
     private boolean paused;
 
-    Account(DoubleSupplier random) {
+    /** @param saves whether the moves can save calls; only those that can are forgiven a large debt, as after an outage */
+    Account(boolean saves, DoubleSupplier random) {
+        this.saves = saves;
         pause = Backoff.ofPauses(random, 0);
     }
 
     /** Returns whether the account is overdrawn. */
     boolean add(double saved) {
-        balance = Math.max(-MOST, Math.min(balance + saved, MOST));
+        balance = Math.max(saves ? -MOST : Double.NEGATIVE_INFINITY, Math.min(balance + saved, MOST));
         return balance < 0;
     }
 
@@ -48,7 +54,19 @@ final class Account {
     /** Adds the allowance of a call. The more calls are lost anyway, the more is kept for bad luck. */
     void earn(double expected) {
         double deviation = Math.sqrt(expected * (1 - expected));
-        balance = Math.min(balance + ALLOWANCE + deviation / 25, START + MOST * deviation);
+        balance = Math.min(balance + ALLOWANCE + STAKE * deviation, START + MOST * deviation);
+    }
+
+    /** Notes a lost call that the moves might have saved if they had not been paused. */
+    void missed() {
+        balance = Math.min(balance + STAKE, START);
+    }
+
+    /** Early in a pause, an instance may be sick because the moves have overloaded it. */
+    void charge(long now) {
+        if (!saves && paused && !pause.isOver(now)) {
+            balance--;
+        }
     }
 
     void pause(long now) {

@@ -42,7 +42,7 @@ final class Accounts {
     Accounts(Usual usual, DoubleSupplier random, long now) {
         this.usual = usual;
         this.random = random;
-        harm = new Account(random);
+        harm = new Account(true, random);
         queues = new QueueWatch(now);
         lastPause = now;
         lastResult = now;
@@ -99,17 +99,21 @@ final class Accounts {
         lastResult = now;
         for (Trouble kind : Trouble.values()) {
             Account account = of(kind);
+            boolean missed = lost && account.isPaused() && wouldLeave(instance, kind);
             if (isBurdened(instance, kind)) {
                 if (account.book(expected, lost)) {
                     pause(kind, now);
                 }
+            } else if (missed) {
+                account.missed();
             } else if (account.isPaused() && !calm && !instance.isSick()) {
                 // A queue takes time to drain, and other callers may still move their calls.
                 account.book(usual.loss.usually(0), lost);
             } else {
                 account.earn(kind == Trouble.ZONE ? 0 : expected);
             }
-            if (!lost && delay == 0) {
+            // A dead zone has no good call to wait for.
+            if ((!lost && delay == 0) || (missed && kind == Trouble.ZONE)) {
                 changed |= account.resumeIfRepaid(clock);
             }
         }
@@ -126,8 +130,18 @@ final class Accounts {
         return harmed;
     }
 
+    /** Books a call that a sick instance has lost. */
+    void charge() {
+        accounts.values().forEach(account -> account.charge(clock));
+    }
+
     private Account of(Trouble kind) {
-        return accounts.computeIfAbsent(kind, first -> new Account(random));
+        return accounts.computeIfAbsent(
+                kind, first -> new Account(kind == Trouble.ZONE || kind == Trouble.FAILING, random));
+    }
+
+    private static boolean wouldLeave(CalledInstance instance, Trouble kind) {
+        return kind == Trouble.ZONE ? !instance.remote : kind == Trouble.FAILING && instance.failures.isProven();
     }
 
     private boolean isBurdened(CalledInstance instance, Trouble kind) {

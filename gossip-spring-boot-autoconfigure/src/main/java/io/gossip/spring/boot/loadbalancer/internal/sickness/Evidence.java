@@ -48,6 +48,10 @@ final class Evidence {
         add(PROOF);
     }
 
+    void forget() {
+        add(-sum);
+    }
+
     boolean isProven() {
         return proven;
     }

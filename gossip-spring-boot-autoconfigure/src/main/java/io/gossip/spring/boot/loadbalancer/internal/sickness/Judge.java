@@ -192,6 +192,9 @@ public final class Judge<K> {
         if (!instance.avoided && outcome != Outcome.REJECTED && !instance.failures.isGrowing()) {
             book(call, outcome, now);
         }
+        if (outcome.mayComeFromLoad() && (instance.isSick() || instance.failures.isGrowing())) {
+            accounts.charge();
+        }
         if (tellsOfZone(instance)) {
             zone.ended(outcome.mayComeFromLoad(), call.late(), now);
         }
@@ -204,7 +207,7 @@ public final class Judge<K> {
         }
         if (outcome == Outcome.SUCCEEDED) {
             instance.contradicted = true;
-            if (!instance.isSick()) {
+            if (!instance.avoided) {
                 usual.latency.add(duration);
             }
             if (!call.late()) {

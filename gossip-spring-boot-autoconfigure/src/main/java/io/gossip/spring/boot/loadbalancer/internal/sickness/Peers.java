@@ -14,6 +14,9 @@ final class Peers<K> {
     /** Instances of other registries are forgotten this long after their last call. */
     private static final long FORGET = Duration.ofMinutes(10).toNanos();
 
+    /** Much longer than any rest. */
+    private static final long IDLE = FORGET / 10;
+
     /** Keeps a failed call cheap in a large service. */
     private static final int MOST_PEERS = 64;
 
@@ -62,14 +65,25 @@ final class Peers<K> {
         });
     }
 
-    /** Returns whether there was any instance to forget. */
+    /**
+     * Forgets what is known of instances that get no turns, such as those of another zone: they cannot show that they
+     * have recovered. Returns whether it has looked.
+     */
     boolean forgetIdle(long now) {
-        if (now - lastCleanUp < FORGET) {
+        if (now - lastCleanUp < IDLE) {
             return false;
         }
         lastCleanUp = now;
-        return all.entrySet()
-                .removeIf(any -> now - any.getValue().lastCall > FORGET && !listed.containsKey(any.getKey()));
+        all.entrySet().removeIf(any -> now - any.getValue().lastCall > FORGET && !listed.containsKey(any.getKey()));
+        for (CalledInstance instance : all.values()) {
+            if (!instance.unhealthy
+                    && now - instance.lastCall > IDLE
+                    && calls - instance.lastNumber > (long) MOST_PEERS * all.size()) {
+                instance.failures.forget();
+                instance.lateness.forget();
+            }
+        }
+        return true;
     }
 
     void called(CalledInstance instance, long now) {
@@ -113,12 +127,13 @@ final class Peers<K> {
 
     /**
      * The median share of bad calls, or NaN if there is no peer. Peers are the instances that get the same kind of calls
-     * at the moment, so a sudden rise shows in their last few.
+     * at the moment, so a sudden rise shows in their last few. An instance of another zone may be late because of its distance.
      */
     private double rateOfPeers(CalledInstance instance, Function<CalledInstance, Evidence> kind) {
         long oldest = calls - 4 * Math.max(all.size(), instance.lastGap);
         double[] rates = all.values().stream()
                 .filter(peer -> peer != instance && peer.lastNumber >= oldest && peer.getsCallsLike(instance))
+                .filter(peer -> peer.remote || !instance.remote || kind.apply(peer) == peer.failures)
                 .filter(peer -> !peer.unhealthy && !peer.failures.isProven())
                 .map(kind)
                 .filter(evidence -> !evidence.isProven() && evidence.results.size() > 0)

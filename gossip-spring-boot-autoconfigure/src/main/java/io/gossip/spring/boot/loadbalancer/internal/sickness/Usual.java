@@ -51,10 +51,11 @@ final class Usual {
      * Learns from a result. An outage is not usual.
      *
      * @param calm whether no instance has been sick for a while; otherwise the usual loss may only fall
-     * @param moving whether this caller moves calls
+     * @param moving whether this caller moves calls; then it has to fall clearly
      */
     void add(CalledInstance instance, Outcome outcome, long duration, boolean calm, boolean moving) {
-        if (instance.latency.isKnown() && !moving && currentLoss.now() < (calm ? 0.5 : loss.usually(0))) {
+        if (instance.latency.isKnown()
+                && currentLoss.now() < (moving ? loss.usually(0) / 2 : calm ? 0.5 : loss.usually(0))) {
             loss.add(outcome.mayComeFromLoad());
         }
         this.duration += (duration - this.duration) / Results.FEW / 2;
@@ -62,6 +63,8 @@ final class Usual {
         if (outcome == Outcome.SUCCEEDED && (calm || !instance.latency.isKnown())) {
             delays.add(delayOf(instance, duration) > 0);
             instance.latency.add(duration);
+        } else if (outcome == Outcome.SUCCEEDED && !instance.remote) {
+            instance.latency.fallTowards(latency, duration); // it may have been cold at first
         }
     }
 }

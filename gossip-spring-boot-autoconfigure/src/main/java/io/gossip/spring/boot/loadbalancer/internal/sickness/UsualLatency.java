@@ -27,6 +27,13 @@ final class UsualLatency {
         nanos = sample < nanos ? Math.max(sample, nanos / (step * Math.sqrt(step))) : Math.min(sample, nanos * step);
     }
 
+    /** Adds a call if it lowers an estimate that is above another one. */
+    void fallTowards(UsualLatency other, long duration) {
+        if (nanos > other.nanos && duration < nanos) {
+            add(duration);
+        }
+    }
+
     boolean isKnown() {
         return calls >= Results.FEW;
     }
