@@ -57,7 +57,6 @@ final class ChannelCalls implements ClientInterceptor {
     private final class Attempt extends ClientStreamTracer {
 
         private final String method;
-        private volatile boolean answered;
 
         Attempt(String method) {
             this.method = method;
@@ -72,19 +71,22 @@ final class ChannelCalls implements ClientInterceptor {
             }
         }
 
+        /** A stream of answers may last for hours, so it has succeeded once it has begun. */
         @Override
         public void inboundMessage(int number) {
-            answered = true;
+            if (number == 0) {
+                end(Outcome.SUCCEEDED);
+            }
         }
 
-        /** To stop reading a stream of answers is no failure. */
         @Override
         public void streamClosed(Status status) {
+            end(GrpcOutcomes.of(status));
+        }
+
+        private void end(Outcome outcome) {
             Recipient current = recipient;
-            Outcome outcome = GrpcOutcomes.of(status);
-            if (current != null
-                    && current.instances.ended(
-                            this, answered && outcome == Outcome.ABANDONED ? Outcome.SUCCEEDED : outcome)) {
+            if (current != null && current.instances.ended(this, outcome)) {
                 current.chooseAgain.run();
             }
         }

@@ -7,6 +7,7 @@ import io.gossip.spring.boot.loadbalancer.internal.Attempts;
 import io.gossip.spring.boot.loadbalancer.internal.BalancedService;
 import io.gossip.spring.boot.loadbalancer.internal.Connectivity;
 import java.util.function.Consumer;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.springframework.cloud.client.ServiceInstance;
 import org.springframework.cloud.client.loadbalancer.CompletionContext;
@@ -14,6 +15,7 @@ import org.springframework.cloud.client.loadbalancer.LoadBalancerLifecycle;
 import org.springframework.cloud.client.loadbalancer.Request;
 import org.springframework.cloud.client.loadbalancer.Response;
 import org.springframework.cloud.client.loadbalancer.ResponseData;
+import org.springframework.http.HttpHeaders;
 import org.springframework.http.HttpStatusCode;
 import org.springframework.util.ClassUtils;
 import org.springframework.web.ErrorResponse;
@@ -30,6 +32,10 @@ final class CallResults implements LoadBalancerLifecycle<Object, Object, Service
     private static final boolean WEB = isPresent("org.springframework.web.ErrorResponse");
     private static final boolean WEB_MVC = isPresent("org.springframework.web.servlet.function.ServerResponse");
     private static final boolean WEB_CLIENT = isPresent("org.springframework.web.reactive.function.client.WebClient");
+
+    /** The media types of events, of JSON in lines or sequences, of video frames, and of gRPC. */
+    private static final Pattern STREAM = Pattern.compile(
+            "event-stream|ndjson|jsonl|json-seq|stream\\+|x-mixed-replace|grpc", Pattern.CASE_INSENSITIVE);
 
     private final BalancedService service;
     private final Connectivity connectivity;
@@ -76,7 +82,10 @@ final class CallResults implements LoadBalancerLifecycle<Object, Object, Service
             outcome = outcomeOf(call.getThrowable());
         }
         Attempts attempts = Attempts.of(request);
-        if (outcome != Outcome.SUCCEEDED || attempts == null || !attempts.awaitBody(request)) {
+        if (outcome != Outcome.SUCCEEDED
+                || attempts == null
+                || isStream(call.getClientResponse())
+                || !attempts.awaitBody(request)) {
             service.ended(request, outcome);
         }
     }
@@ -105,6 +114,17 @@ final class CallResults implements LoadBalancerLifecycle<Object, Object, Service
         }
         int status = status(thrown);
         return status >= 400 ? Outcome.ofHttpStatus(status) : Outcome.FAILED;
+    }
+
+    /** A stream may last for hours, so it has succeeded once it has begun. */
+    private static boolean isStream(@Nullable Object result) {
+        HttpHeaders headers = result instanceof ResponseData response
+                ? response.getHeaders()
+                : WEB_MVC && result instanceof ServerResponse ofGateway ? ofGateway.headers() : null;
+        String type = headers == null ? null : headers.getFirst(HttpHeaders.CONTENT_TYPE);
+        return type != null
+                && !type.equals("application/json")
+                && STREAM.matcher(type).find();
     }
 
     /** That of a response or an exception, or 0. */

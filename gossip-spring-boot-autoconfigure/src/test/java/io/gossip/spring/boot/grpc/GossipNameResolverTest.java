@@ -55,6 +55,7 @@ class GossipNameResolverTest {
     private final ChannelCalls calls = new ChannelCalls();
     private final Map<Integer, Status> results = new HashMap<>();
     private final Set<Integer> slow = new HashSet<>();
+    private final Set<Integer> streaming = new HashSet<>();
     private int turn;
     private IntFunction<String> methods = call -> "Billing/Pay";
     private final Deque<Runnable> timers = new ArrayDeque<>();
@@ -162,6 +163,16 @@ class GossipNameResolverTest {
         slow.add(2);
 
         assertThat(shares(1_000)).extractingByKeys(1, 2).allMatch(calls -> calls <= 15);
+    }
+
+    @Test
+    void streamsThatStayOpenShowThatTheirInstanceWorks() {
+        instances = List.of(member(1), member(2));
+        startWithResults();
+        streaming.add(2);
+        results.put(1, Status.INTERNAL);
+
+        assertThat(shares(200).get(1)).isLessThan(15);
     }
 
     /** The channel's order of turns is fixed. */
@@ -302,7 +313,11 @@ class GossipNameResolverTest {
                             .build(),
                     new Metadata());
             pass(slow.contains(number) ? 300 : 10);
-            attempt.streamClosed(results.getOrDefault(number, Status.OK));
+            if (streaming.contains(number)) {
+                attempt.inboundMessage(0);
+            } else {
+                attempt.streamClosed(results.getOrDefault(number, Status.OK));
+            }
             runBlocking();
             shares.merge(number, 1, Integer::sum);
         }

@@ -131,16 +131,23 @@ public final class Attempts {
     }
 
     /** Notes the attempt that begins, so that {@link #end} can report what Spring Cloud does not see. */
+    @SuppressWarnings("ReferenceEquality")
     public void begin(BalancedService service, Request<?> request) {
-        open = new Open(service, request, false);
+        Open attempt = open;
+        if (attempt == null || attempt.service == service) { // an interceptor may call another service on this thread
+            open = new Open(service, request, false);
+        }
     }
 
     /** Notes the headers of a successful answer, and returns whether {@link #end} will report its call. */
     @SuppressWarnings("ReferenceEquality") // equal requests are different calls
     public boolean awaitBody(Request<?> request) {
         Open attempt = open;
-        open = attempt != null && attempt.request == request ? new Open(attempt.service, request, true) : null;
-        return awaitsBody();
+        if (attempt == null || attempt.request != request) {
+            return false;
+        }
+        open = new Open(attempt.service, request, true);
+        return true;
     }
 
     public boolean awaitsBody() {

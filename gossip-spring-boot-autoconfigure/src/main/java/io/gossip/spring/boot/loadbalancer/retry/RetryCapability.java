@@ -9,6 +9,7 @@ import io.gossip.spring.boot.internal.Outcome;
 import io.gossip.spring.boot.loadbalancer.internal.Attempts;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.InputStreamReader;
 import java.io.Reader;
 import java.nio.charset.Charset;
 import org.springframework.aot.hint.annotation.Reflective;
@@ -75,7 +76,7 @@ public final class RetryCapability implements Capability, Ordered {
 
         @Override
         public Reader asReader(Charset charset) throws IOException {
-            return body.asReader(charset);
+            return new InputStreamReader(asInputStream(), charset);
         }
 
         @Override

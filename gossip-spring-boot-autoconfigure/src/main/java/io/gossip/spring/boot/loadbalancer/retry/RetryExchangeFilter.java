@@ -3,7 +3,9 @@ package io.gossip.spring.boot.loadbalancer.retry;
 import io.gossip.spring.boot.internal.Outcome;
 import io.gossip.spring.boot.loadbalancer.internal.Attempts;
 import jakarta.annotation.Priority;
+import java.time.Duration;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.cloud.client.loadbalancer.reactive.LoadBalancedExchangeFilterFunction;
 import org.springframework.util.function.SingletonSupplier;
@@ -21,6 +23,9 @@ import reactor.core.publisher.Mono;
  */
 @Priority(0)
 final class RetryExchangeFilter implements LoadBalancedExchangeFilterFunction {
+
+    /** A reader that has seen enough cancels right after some data. One that cancels this much later has given up. */
+    private static final long STALLED = Duration.ofMillis(50).toNanos();
 
     private final RefusedCalls calls;
     private final SingletonSupplier<LoadBalancedExchangeFilterFunction> balancer;
@@ -70,10 +75,14 @@ final class RetryExchangeFilter implements LoadBalancedExchangeFilterFunction {
             attempts.end(Outcome.SUCCEEDED);
             return response;
         }
+        AtomicLong lastData = new AtomicLong();
         return response.mutate()
-                .body(body -> body.doOnError(broken -> attempts.end(Outcome.FAILED))
+                .body(body -> body.doFirst(() -> lastData.set(System.nanoTime()))
+                        .doOnNext(data -> lastData.set(System.nanoTime()))
+                        .doOnError(broken -> attempts.end(Outcome.FAILED))
                         .doOnComplete(() -> attempts.end(Outcome.SUCCEEDED))
-                        .doOnCancel(() -> attempts.end(Outcome.SUCCEEDED)))
+                        .doOnCancel(() -> attempts.end(
+                                System.nanoTime() - lastData.get() > STALLED ? Outcome.ABANDONED : Outcome.SUCCEEDED)))
                 .build();
     }
 }

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.spring.boot.internal.AvoidedInstances.Avoided;
 import io.gossip.spring.boot.loadbalancer.internal.BalancedServices;
+import java.io.IOException;
+import java.io.InputStream;
 import java.time.Duration;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -12,9 +14,12 @@ import org.junit.jupiter.api.Named;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.cloud.client.loadbalancer.LoadBalancerClient;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.http.client.ClientHttpResponse;
+import org.springframework.mock.http.client.MockClientHttpResponse;
 import org.springframework.web.client.RestClient;
 import org.springframework.web.reactive.function.client.ClientResponse;
 import org.springframework.web.reactive.function.client.ExchangeFilterFunction;
@@ -63,18 +68,75 @@ class HiddenFailuresIT {
         }
     }
 
-    @Test
-    void takesACallThatIsCancelledAfterALongWaitForAFailure() {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void takesACallThatIsCancelledAfterALongWaitForAFailure(boolean inTheBody) {
         try (var caller = start()) {
             WebClient client = caller.getBean(WebClient.Builder.class).build();
             failuresOf(() -> get(client).block());
-            sick.hang();
+            if (inTheBody) {
+                sick.stall();
+            } else {
+                sick.hang();
+            }
 
             for (int call = 0; call < 40 && reasons(caller).noneMatch("failing"::equals); call++) {
                 get(client).timeout(Duration.ofMillis(500)).onErrorComplete().block();
             }
 
             assertThat(reasons(caller)).containsExactly("failing");
+        }
+    }
+
+    @Test
+    void doesNotTakeItForAFailureIfTheCallerHasReadEnough() {
+        try (var caller = start()) {
+            WebClient client = caller.getBean(WebClient.Builder.class).build();
+            sick.stall();
+
+            failuresOf(() -> client.get()
+                    .uri("http://inventory/echo")
+                    .retrieve()
+                    .bodyToFlux(String.class)
+                    .blockFirst());
+
+            assertThat(sick.calls()).isEqualTo(30);
+        }
+    }
+
+    @Test
+    void streamsThatStayOpenShowThatTheirInstanceWorks() {
+        try (var caller = start()) {
+            RestClient client = caller.getBean(RestClient.Builder.class).build();
+            sick.answerWith(500);
+
+            failuresOf(
+                    () -> client.get().uri("http://inventory/events").exchange((request, response) -> response, false));
+
+            assertThat(sick.calls()).isBetween(5, 10);
+            assertThat(reasons(caller)).containsExactly("failing");
+        }
+    }
+
+    @Test
+    void watchesTheBodyAlthoughAnInterceptorCallsAnotherService() {
+        try (var caller = start("spring.cloud.discovery.client.simple.instances.tokens[0].uri=http://127.0.0.1:1")) {
+            LoadBalancerClient balancer = caller.getBean(LoadBalancerClient.class);
+            RestClient client = RestClient.builder()
+                    .requestInterceptor(caller.getBean(RetryInterceptor.class))
+                    .requestInterceptor((request, body, next) -> {
+                        balancer.execute("tokens", instance -> "token");
+                        return new MockClientHttpResponse(
+                                request.getURI().getPort() == sick.port()
+                                        ? brokenBody()
+                                        : InputStream.nullInputStream(),
+                                200);
+                    })
+                    .build();
+
+            assertThat(failuresOf(() ->
+                            client.get().uri("http://inventory/echo").retrieve().body(String.class)))
+                    .isBetween(5, 10);
         }
     }
 
@@ -102,6 +164,12 @@ class HiddenFailuresIT {
 
             assertThat(failuresOf(restClient(caller))).isEqualTo(30);
         }
+    }
+
+    private static InputStream brokenBody() throws IOException {
+        InputStream body = InputStream.nullInputStream();
+        body.close();
+        return body;
     }
 
     private static Stream<String> reasons(ApplicationContext caller) {

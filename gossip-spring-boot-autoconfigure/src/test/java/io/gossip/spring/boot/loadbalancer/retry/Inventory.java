@@ -21,6 +21,7 @@ final class Inventory implements AutoCloseable {
     private final AtomicInteger calls = new AtomicInteger();
     private final int closed;
     private volatile int status = 200;
+    private volatile boolean stalls;
 
     Inventory() throws IOException {
         server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
@@ -28,6 +29,7 @@ final class Inventory implements AutoCloseable {
         server.createContext("/broken", exchange -> answer(exchange, 500));
         server.createContext("/moved", this::redirectToClosedPort);
         server.createContext("/silent", exchange -> calls.incrementAndGet());
+        server.createContext("/events", exchange -> begin(exchange, "text/event-stream"));
         server.setExecutor(threads);
         server.start();
         try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
@@ -58,6 +60,10 @@ final class Inventory implements AutoCloseable {
         return List.of(properties().get(1), other.properties().get(1).replace("[1]", "[0]"));
     }
 
+    int port() {
+        return server.getAddress().getPort();
+    }
+
     void answerWith(int status) {
         this.status = status;
     }
@@ -65,6 +71,11 @@ final class Inventory implements AutoCloseable {
     /** Answers no further call. */
     void hang() {
         status = 0;
+    }
+
+    /** Sends no more than the beginning of each further answer. */
+    void stall() {
+        stalls = true;
     }
 
     /** Returns and resets the number of received calls. */
@@ -85,7 +96,23 @@ final class Inventory implements AutoCloseable {
         exchange.close();
     }
 
+    /** Leaves a successful answer open. */
+    private void begin(HttpExchange exchange, String type) throws IOException {
+        calls.incrementAndGet();
+        exchange.getResponseHeaders().set("Content-Type", type);
+        exchange.sendResponseHeaders(status, 0);
+        exchange.getResponseBody().write("data:1\n\n".getBytes(StandardCharsets.UTF_8));
+        exchange.getResponseBody().flush();
+        if (status != 200) {
+            exchange.close();
+        }
+    }
+
     private void answer(HttpExchange exchange, int status) throws IOException {
+        if (stalls) {
+            begin(exchange, "text/plain");
+            return;
+        }
         calls.incrementAndGet();
         if (status == 0) {
             return;
