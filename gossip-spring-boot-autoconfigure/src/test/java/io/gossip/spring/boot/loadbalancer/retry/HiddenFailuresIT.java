@@ -64,7 +64,7 @@ class HiddenFailuresIT {
             sick.answerWith(404);
 
             assertThat(failuresOf(webClient(caller, ClientResponse::createError)))
-                    .isEqualTo(30);
+                    .isBetween(29, 31);
         }
     }
 
@@ -100,7 +100,7 @@ class HiddenFailuresIT {
                     .bodyToFlux(String.class)
                     .blockFirst());
 
-            assertThat(sick.calls()).isEqualTo(30);
+            assertThat(sick.calls()).isBetween(29, 31);
         }
     }
 

@@ -124,9 +124,13 @@ class ZonesTest {
     void distanceDoesNotMakeAnInstanceSlow() {
         withSeeds(4, traffic -> {
             traffic.distance = 0.2;
-            inZones(traffic, 2).limit(15, Overload.STATUS_429).caller(0, 50).run(60);
+            inZones(traffic, 2).caller(0, 50).run(20);
+            traffic.limit(15, Overload.STATUS_429);
 
-            assertThat(traffic.avoided()).isZero();
+            for (int second = 0; second < 60; second++) {
+                traffic.run(1);
+                assertThat(traffic.avoided()).isZero();
+            }
         });
     }
 

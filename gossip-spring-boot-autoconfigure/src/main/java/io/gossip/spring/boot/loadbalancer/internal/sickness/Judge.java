@@ -35,7 +35,7 @@ public final class Judge<K> {
     private final Peers<K> peers;
     private final Accounts accounts;
     private final ZoneWatch zone;
-    private boolean judging;
+    private volatile boolean judging;
     private boolean troubled;
     private boolean outdated;
     private long lastTrouble;
@@ -75,7 +75,7 @@ public final class Judge<K> {
 
     /** Changes whenever the order of turns should, so that no instance gets all calls of a kind that is bad anywhere. */
     public int order() {
-        return peers.order;
+        return judging ? peers.order : 0;
     }
 
     /** Notes which kind of calls an instance gets. It is compared only with those that have recently had the same. */
