@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import io.gossip.sample.inventory.Condition;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import org.awaitility.core.ConditionFactory;
@@ -63,6 +64,8 @@ class DemoIT {
                 Caller caller = startCalling(demo)) {
             findEachOtherAndBothAnswer(demo, caller);
             List<String> both = demo.inventories();
+            // An instance that has hardly ever been quick counts as cold, and keeps getting calls although it is slow.
+            within(START).until(() -> Collections.frequency(caller.answeredBy(0), both.get(0)) >= 30);
 
             for (Condition sickness : List.of(Condition.FAILING, Condition.HANGING, Condition.SLOW)) {
                 change(demo, both.get(0), sickness);
