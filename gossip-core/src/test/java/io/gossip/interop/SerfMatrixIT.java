@@ -111,6 +111,9 @@ class SerfMatrixIT {
                 .contains("dispatched");
         soon().untilAsserted(() -> assertThat(cluster.java)
                 .allSatisfy(node -> assertThat(node.events).containsExactly("deploy v1")));
+        // Events have no order of arrival, so the second one waits until every agent has the first.
+        soon().untilAsserted(() -> assertThat(cluster.go)
+                .allSatisfy(agent -> assertThat(cluster.eventsOf(agent.name())).hasContent("deploy v1")));
         cluster.java.get(0).serf.sendEvent("rollback", bytes("v0")).join();
         soon().untilAsserted(() -> assertThat(cluster.go)
                 .allSatisfy(agent -> assertThat(cluster.eventsOf(agent.name())).hasContent("deploy v1\nrollback v0")));
