@@ -1,4 +1,5 @@
 package io.gossip.memberlist;
+import io.gossip.wire.Address;
 
 import io.gossip.memberlist.StreamClient.Pinged;
 import io.gossip.runtime.EventLoop;
@@ -60,6 +61,8 @@ final class AntiEntropy implements MemberTable.Listener {
     private final MemberTable table;
     private final Membership membership;
     private final Proofs proofs;
+    private final Hearsay hearsay;
+    private final Absence absence;
     private final Application application;
     private final StreamClient streams;
     private final MemberlistMetrics metrics;
@@ -77,6 +80,8 @@ final class AntiEntropy implements MemberTable.Listener {
             EventLoop loop,
             MemberTable table,
             Membership membership,
+            Hearsay hearsay,
+            Absence absence,
             Application application,
             StreamClient streams,
             MemberlistMetrics metrics,
@@ -87,6 +92,8 @@ final class AntiEntropy implements MemberTable.Listener {
         this.loop = loop;
         this.table = table;
         this.membership = membership;
+        this.hearsay = hearsay;
+        this.absence = absence;
         this.proofs = membership.proofs();
         this.application = application;
         this.streams = streams;
@@ -141,7 +148,7 @@ final class AntiEntropy implements MemberTable.Listener {
 
     /**
      * Collects this node's state for a push/pull: all nodes in the table, including itself and those that are gone, and
-     * the application's state. May complete later.
+     * the application's state. A node that is out of date lists only itself. May complete later.
      *
      * @param to the receiver
      */
@@ -168,7 +175,7 @@ final class AntiEntropy implements MemberTable.Listener {
     private PushPull localState(boolean join, Bytes added, boolean longProofs) {
         List<PushPullNode> nodes = new ArrayList<>(table.size());
         VersionCheck versions = new VersionCheck(table.entries());
-        for (MemberEntry entry : table.entries()) {
+        for (MemberEntry entry : absence.isOutOfDate() ? List.of(membership.self()) : table.entries()) {
             if (versions.mayBeTold(entry)) {
                 nodes.add(new PushPullNode(
                         entry.name,
@@ -217,15 +224,20 @@ final class AntiEntropy implements MemberTable.Listener {
         } else {
             metrics.statesCompared(disputed(theirs.nodes()));
         }
-        if (join && knowsNoOther() && isCommonKnowledge(theirs.nodes())) {
-            membership.learnQuietly(theirs.nodes());
-        }
-        membership.merge(theirs.nodes(), () -> {
+        Runnable merged = () -> {
             if (!theirs.userState().isEmpty()) {
                 application.mergeRemoteState(from, theirs.userState(), join);
             }
             done.accept(null);
-        });
+        };
+        if (hearsay.concerns(theirs.nodes())) {
+            membership.mergeChecked(theirs.nodes(), merged);
+            return;
+        }
+        if (join && knowsNoOther() && isCommonKnowledge(theirs.nodes())) {
+            membership.learnQuietly(theirs.nodes());
+        }
+        membership.merge(theirs.nodes(), merged);
     }
 
     private boolean knowsNoOther() {
@@ -313,6 +325,9 @@ final class AntiEntropy implements MemberTable.Listener {
                         if (failure == null && toldOfNoOther && lacksMany(theirs)) {
                             exchange(with, join, ignored -> {});
                         }
+                        if (failure == null && toldOfNoOther && isInFlux(theirs)) {
+                            askAgain(with);
+                        }
                         ended(failure);
                     });
                 } else {
@@ -337,6 +352,24 @@ final class AntiEntropy implements MemberTable.Listener {
         });
     }
 
+    /** Whether a first state has a suspect, or an earlier run of this node at another address. Then others may be restarting as well. */
+    private boolean isInFlux(PushPull theirs) {
+        Address own = membership.self().address;
+        return exchangesEarly()
+                && theirs.nodes().stream()
+                        .anyMatch(node -> node.state() == NodeState.SUSPECT
+                                || (node.name().equals(config.name()) && !node.address().equals(own)));
+    }
+
+    /** By then the seed has settled the {@link Claims} that were open, whose gossip mostly goes to addresses that are gone. */
+    private void askAgain(InetSocketAddress seed) {
+        loop.schedule(2 * config.probing().interval().toNanos(), () -> {
+            if (started) {
+                exchange(seed, false, ignored -> {});
+            }
+        });
+    }
+
     /** Whether a state that has been merged may lack a whole first state, which this node has not gossiped. */
     private boolean lacksMany(PushPull theirs) {
         return exchangesEarly() && table.memberCount() - common(theirs.nodes()) > FEW_NODES;
@@ -347,16 +380,17 @@ final class AntiEntropy implements MemberTable.Listener {
      * now, perhaps one of another cluster, and exchanging state merges clusters. The member is therefore pinged by name
      * first.
      *
+     * @param timeoutNanos for the ping
      * @param replaced called if a different node answers there
      * @param done receives null, or the reason for the failure
      */
-    void exchangeWithLost(String name, InetSocketAddress where, Runnable replaced, Consumer<@Nullable String> done) {
-        ping(name, where, reply -> {
+    void exchangeWithLost(String name, InetSocketAddress where, long timeoutNanos, Runnable replaced, Consumer<@Nullable String> done) {
+        ping(name, where, timeoutNanos, reply -> {
             if (reply == Pinged.ANSWERED) {
                 exchange(where, true, done);
             } else if (reply == Pinged.IGNORED) {
                 // Every node answers a ping without a name, but a proxy in front of a dead node does not.
-                ping("", where, anyNode -> {
+                ping("", where, timeoutNanos, anyNode -> {
                     if (anyNode == Pinged.ANSWERED) {
                         replaced.run();
                     }
@@ -368,9 +402,9 @@ final class AntiEntropy implements MemberTable.Listener {
         });
     }
 
-    private void ping(String name, InetSocketAddress where, Consumer<Pinged> done) {
+    private void ping(String name, InetSocketAddress where, long timeoutNanos, Consumer<Pinged> done) {
         Ping ping = new Ping(0, name, null, config.name()); // the stream identifies the answer
-        streams.ping(where, ping, config.streams().timeout().toNanos(), done);
+        streams.ping(where, ping, timeoutNanos, done);
     }
 
     private void exchangeRegularly() {

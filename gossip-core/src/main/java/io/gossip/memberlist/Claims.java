@@ -1,33 +1,48 @@
 package io.gossip.memberlist;
+import io.gossip.wire.Message;
+import io.gossip.wire.Address;
+import java.util.Set;
+import java.util.HashSet;
 
 import io.gossip.runtime.EventLoop;
 import io.gossip.wire.Message.Alive;
 import io.gossip.wire.Message.Suspect;
 import io.gossip.wire.NodeState;
 import java.util.List;
-import java.util.function.Consumer;
 
 /**
  * Handles nodes that claim the name of a member from a different address. A rescheduled service keeps its name and gets
  * a new address, often before the old instance is declared dead.
  *
- * <p>The old instance keeps its name while it is alive. Once it is declared dead, it has
- * {@link AdmissionConfig#deadNodeReclaim()} to refute that. After this time the new node does not have to wait for its
- * next push/pull: it gets a suspect message to refute, so that it announces itself with an incarnation above everything
+ * <p>The old instance keeps its name while it answers. It loses the name if it is silent for
+ * {@link AdmissionConfig#deadNodeReclaim()} while the new node answers, or has been dead for that time. Waiting for its death
+ * alone would take a minute when many nodes restart: their successors refute each suspicion, because it names them too.
+ *
+ * <p>The new node gets a suspect message to refute, so that it announces itself with an incarnation above everything
  * that is known of the old instance. A claim from long before the death does not count.
  */
 final class Claims {
+
+    /** Gives the name of a node to another one. */
+    interface HandOver {
+        void from(MemberEntry previous, Alive successor);
+    }
 
     private final MemberlistConfig config;
     private final EventLoop loop;
     private final MemberTable table;
     private final PacketSender sender;
+    private final RollCall rollCall;
 
-    Claims(MemberlistConfig config, EventLoop loop, MemberTable table, PacketSender sender) {
+    /** The members that are being asked whether they still run. */
+    private final Set<MemberEntry> asked = new HashSet<>();
+
+    Claims(MemberlistConfig config, EventLoop loop, MemberTable table, PacketSender sender, RollCall rollCall) {
         this.config = config;
         this.loop = loop;
         this.table = table;
         this.sender = sender;
+        this.rollCall = rollCall;
     }
 
     /** Whether another node may take over the name now. */
@@ -40,45 +55,81 @@ final class Claims {
     }
 
     /** Called when another node claims a name that is not free. */
-    void claimed(MemberEntry owner, Alive claim, Consumer<Alive> accept) {
+    void claimed(MemberEntry owner, Alive claim, HandOver handOver) {
         boolean first = owner.claim == null;
         owner.claim = claim;
         owner.claimedAt = loop.nanoTime();
         if (first && owner.state() == NodeState.DEAD) {
-            settleInTime(owner, accept);
+            settleInTime(owner, handOver);
         }
+        if (!owner.isGone() && reclaimNanos() > 0 && config.has(Refinement.CORRECTION) && asked.add(owner)) {
+            askOwner(owner, owner.address, loop.nanoTime(), handOver);
+        }
+    }
+
+    private void askOwner(MemberEntry owner, Address address, long sinceNanos, HandOver handOver) {
+        rollCall.ask(owner.name, address, answered -> {
+            Alive claim = owner.claim;
+            if (answered || claim == null || owner.isGone() || !owner.address.equals(address) || rollCall.isFull()) {
+                asked.remove(owner);
+            } else if (loop.nanoTime() - sinceNanos < reclaimNanos()) {
+                askOwner(owner, address, sinceNanos, handOver);
+            } else {
+                askClaimant(owner, address, claim, handOver);
+            }
+        });
+    }
+
+    /** The claim may be the outdated one, from a state that still has the node at its earlier address. */
+    private void askClaimant(MemberEntry owner, Address address, Alive claim, HandOver handOver) {
+        rollCall.ask(owner.name, claim.address(), answered -> {
+            asked.remove(owner);
+            if (answered && table.get(owner.name) == owner && owner.address.equals(address)) {
+                owner.claim = null;
+                requireNewerIncarnation(owner, claim);
+                handOver.from(owner, claim);
+            }
+        });
     }
 
     /** Called when a member was declared dead. */
-    void died(MemberEntry owner, Consumer<Alive> accept) {
+    void died(MemberEntry owner, HandOver handOver) {
         if (owner.claim != null) {
-            settleInTime(owner, accept);
+            settleInTime(owner, handOver);
         }
     }
 
-    private void settleInTime(MemberEntry owner, Consumer<Alive> accept) {
+    private void settleInTime(MemberEntry owner, HandOver handOver) {
         if (reclaimNanos() > 0) {
             long leftNanos = reclaimNanos() - owner.nanosInState(loop.nanoTime());
-            owner.claimedUntil(loop.schedule(leftNanos + 1, () -> settle(owner, accept)));
+            owner.claimedUntil(loop.schedule(leftNanos + 1, () -> settle(owner, handOver)));
         }
     }
 
-    private void settle(MemberEntry owner, Consumer<Alive> accept) {
+    private void settle(MemberEntry owner, HandOver handOver) {
         Alive claim = owner.claim;
         owner.claim = null;
         if (claim == null || isOutdated(owner) || table.get(owner.name) != owner || !isFree(owner)) {
             return;
         }
+        if (!requireNewerIncarnation(owner, claim)) {
+            handOver.from(owner, claim);
+        }
+    }
+
+    /** Returns whether the new node was told to announce itself again, because accusations of the old one would apply to it. */
+    private boolean requireNewerIncarnation(MemberEntry owner, Alive claim) {
         long accused = Math.max(owner.incarnation, owner.accused);
         if (claim.incarnation() > accused) {
-            accept.accept(claim);
-        } else {
-            sender.sendAlone(
-                    List.of(new Suspect(accused, owner.name, config.name())),
-                    claim.address().socketAddress(),
-                    claim.versions(),
-                    PacketSender.NO_LISTENER);
+            return false;
         }
+        tell(claim, new Suspect(accused, owner.name, config.name()));
+        return true;
+    }
+
+    /** Sends a message to the node that has claimed a name. */
+    void tell(Alive claim, Message message) {
+        sender.sendAlone(List.of(message), claim.address().socketAddress(), claim.versions(), PacketSender.NO_LISTENER);
     }
 
     /**

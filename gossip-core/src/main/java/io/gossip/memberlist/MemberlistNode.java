@@ -1,4 +1,7 @@
 package io.gossip.memberlist;
+import java.time.Instant;
+import java.util.Map;
+import java.util.stream.Stream;
 
 import static io.gossip.runtime.Settings.FOREVER;
 
@@ -39,7 +42,7 @@ public final class MemberlistNode {
      * For a node of which only the address is known. Like memberlist, this node then sends only what every version
      * understands.
      */
-    private static final Versions VERSIONS_UNKNOWN = new Versions(0, 0, 0, 0, 0, 0);
+    static final Versions VERSIONS_UNKNOWN = new Versions(0, 0, 0, 0, 0, 0);
 
     /** Ignores all events. */
     public static final EventDelegate NOBODY = new EventDelegate() {};
@@ -181,6 +184,7 @@ public final class MemberlistNode {
         environment.loop().onStall(this::stalled);
         parts.failureDetector.start(randomOffset(config.probing().interval()));
         parts.antiEntropy.start(randomOffset(config.streams().pushPullInterval()));
+        parts.absence.start();
         parts.gossiper.startQueueChecks();
         if (parts.packetKeys != null) {
             parts.packetKeys.start();
@@ -254,7 +258,26 @@ public final class MemberlistNode {
      * @param member its name and address
      */
     public void lookForLost(SeedAddress member) {
-        parts.rejoiner.lookForLost(member);
+        lookForLost(member, environment.loop().calendarTime());
+    }
+
+    /**
+     * Like {@link #lookForLost(SeedAddress)}, for what is left of the time for which lost members are looked for. May change in any release.
+     *
+     * @param member its name and address
+     * @param since when it was lost
+     */
+    public void lookForLost(SeedAddress member, Instant since) {
+        parts.rejoiner.lookForLost(member, since);
+    }
+
+    /**
+     * When each of the {@link #lostMembers} was lost. May change in any release.
+     *
+     * @return a copy, by name
+     */
+    public Map<String, Instant> lostSince() {
+        return parts.rejoiner.lostSince();
     }
 
     /**
@@ -312,6 +335,7 @@ public final class MemberlistNode {
         parts.rejoiner.stop();
         parts.relocation.stop();
         parts.reachability.stop();
+        parts.absence.stop();
         announceAndWait(timeout, done, parts.membership::leave);
     }
 
@@ -503,6 +527,8 @@ public final class MemberlistNode {
     public void shutdown(Runnable done) {
         parts.watches.stop();
         parts.failureDetector.stop();
+        parts.absence.stop();
+        parts.rollCall.stop();
         parts.gossiper.stop();
         parts.antiEntropy.stop();
         if (parts.packetKeys != null) {
@@ -630,7 +656,13 @@ public final class MemberlistNode {
                 parts.membership.suspicions(),
                 parts.reachability.isInDoubt(),
                 parts.membership.isWithdrawn(),
-                parts.failureDetector.openProbesOutOfTurn());
+                openPingsOutOfTurn());
+    }
+
+    private List<Inspection.OpenProbe> openPingsOutOfTurn() {
+        List<Inspection.OpenProbe> probes = parts.failureDetector.openProbesOutOfTurn();
+        List<Inspection.OpenProbe> calls = parts.rollCall.openPings();
+        return calls.isEmpty() ? probes : Stream.concat(probes.stream(), calls.stream()).toList();
     }
 
     /**
@@ -639,6 +671,8 @@ public final class MemberlistNode {
      */
     private void stalled(long lateNanos) {
         parts.failureDetector.stalled();
+        parts.rollCall.stalled();
+        parts.absence.notice();
         parts.membership.extendSuspicions(lateNanos);
         parts.health.adjust(1);
     }

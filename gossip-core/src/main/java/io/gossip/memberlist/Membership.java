@@ -57,7 +57,8 @@ final class Membership {
     private enum Origin {
         THIS_NODE,
         NEWS,
-        COMMON_KNOWLEDGE
+        COMMON_KNOWLEDGE,
+        SUCCESSOR
     }
 
     private final MemberlistConfig config;
@@ -73,6 +74,8 @@ final class Membership {
     private final MemberlistMetrics metrics;
     private final Admission admission;
     private final Claims claims;
+    private final Hearsay hearsay;
+    private final BooleanSupplier outOfDate;
     private final Warnings warnings;
     private final LogLimiter limiter;
     private final Proofs proofs;
@@ -104,6 +107,8 @@ final class Membership {
             SecondOpinion secondOpinion,
             Shortcut shortcut,
             Claims claims,
+            Hearsay hearsay,
+            BooleanSupplier outOfDate,
             Warnings warnings,
             MemberlistMetrics metrics,
             Versions ownVersions,
@@ -122,6 +127,8 @@ final class Membership {
         this.shortcut = shortcut;
         this.metrics = metrics;
         this.claims = claims;
+        this.hearsay = hearsay;
+        this.outOfDate = outOfDate;
         this.admission = new Admission(application, table, config.name());
         this.limiter = new LogLimiter(loop);
         this.ownVersions = proofs.announcedIn(ownVersions);
@@ -261,7 +268,15 @@ final class Membership {
 
     private void genuine(Alive message) {
         if (admission.needsConsent(message)) {
-            admission.ask(message, this::accept);
+            admission.ask(message, this::gossiped);
+        } else {
+            gossiped(message);
+        }
+    }
+
+    private void gossiped(Alive message) {
+        if (outOfDate.getAsBoolean()) {
+            hearsay.check(message, this::accept, Membership::doNothing);
         } else {
             accept(message);
         }
@@ -330,10 +345,10 @@ final class Membership {
                 return;
             }
             entry = add(message);
-        } else if (moved && !bootstrap && !claims.isFree(entry)) {
+        } else if (moved && !bootstrap && origin != Origin.SUCCESSOR && !claims.isFree(entry)) {
             reportConflict(entry, message);
             if (!aboutSelf) {
-                claims.claimed(entry, message, this::accept);
+                claims.claimed(entry, message, this::handOver);
             }
             return;
         }
@@ -375,6 +390,21 @@ final class Membership {
             application.updated(entry.snapshot());
         } else {
             application.reannounced(entry.snapshot());
+        }
+    }
+
+    /**
+     * Gives a name to the node that has claimed it. The end of the previous node is not gossiped, because members that already know its
+     * successor would apply it to that one.
+     */
+    private void handOver(MemberEntry previous, Alive successor) {
+        if (!previous.isGone()) {
+            remove(previous, NodeState.DEAD);
+        }
+        accept(successor, Origin.SUCCESSOR, Membership::doNothing);
+        if (!leaving && !withdrawn) {
+            // If this node has just restarted too, the successor may know it at its old address.
+            claims.tell(successor, proofs.forGossip(ownAnnouncement()));
         }
     }
 
@@ -482,19 +512,34 @@ final class Membership {
         } else {
             broadcast(message.node(), message, isSelf(entry) ? onLeaveSent : Membership::doNothing);
         }
-        metrics.died();
-        entry.suspicion(null);
         entry.incarnation = message.incarnation();
         if (message.isLeave()) {
             entry.reportedBy = List.of();
         } else if (entry.reportedBy.isEmpty() && !message.from().equals(config.name())) {
             entry.reportedBy(message.from());
         }
-        table.changeState(entry, message.isLeave() ? NodeState.LEFT : NodeState.DEAD, loop.nanoTime());
+        remove(entry, message.isLeave() ? NodeState.LEFT : NodeState.DEAD);
+        if (entry.state() == NodeState.DEAD) {
+            claims.died(entry, this::handOver);
+        }
+    }
+
+    private void remove(MemberEntry entry, NodeState state) {
+        metrics.died();
+        entry.suspicion(null);
+        table.changeState(entry, state, loop.nanoTime());
         expectFewerConfirmations();
         application.left(entry.snapshot());
-        if (entry.state() == NodeState.DEAD) {
-            claims.died(entry, this::accept);
+    }
+
+    /** Suspects a member that does not answer and that another node does not list. Nodes that have forgotten it cannot confirm that. */
+    private void suspectForgotten(MemberEntry entry) {
+        if (entry.suspicion() == null) {
+            suspect(new Suspect(entry.incarnation, entry.name, config.name()));
+        }
+        Suspicion suspicion = entry.suspicion();
+        if (suspicion != null) {
+            suspicion.expectAtMost(0);
         }
     }
 
@@ -515,51 +560,85 @@ final class Membership {
      * @param done called when everything has been applied; later, if a part of it has to wait
      */
     void merge(List<PushPullNode> remote, Runnable done) {
+        merge(remote, new Merge(false, done));
+    }
+
+    /** Like {@link #merge}, but checks the members that only one of the two nodes lists ({@link Hearsay}). */
+    void mergeChecked(List<PushPullNode> remote, Runnable done) {
+        hearsay.askMissing(remote, this::suspectForgotten);
+        merge(remote, new Merge(true, done));
+    }
+
+    private void merge(List<PushPullNode> remote, Merge merge) {
         warnOfTwin(remote);
         List<Alive> unproven = new ArrayList<>();
         List<Alive> withoutChain = new ArrayList<>();
         List<Alive> questions = new ArrayList<>();
         for (PushPullNode node : remote) {
             Message statement = statement(node);
-            if (statement instanceof Alive alive && needsProof(alive)) {
+            if (!(statement instanceof Alive alive)) {
+                applyAccusation(statement);
+            } else if (needsProof(alive)) {
                 (proofs.lacksChain(alive) ? withoutChain : unproven).add(alive);
             } else {
-                applyOrAsk(statement, questions);
+                merge.applyOrAsk(alive, questions);
             }
         }
         if (withoutChain.isEmpty() || waitingMerges == MAX_WAITING_MERGES) {
-            applyGenuine(withoutChain, new ArrayList<>(), Membership::doNothing);
-            applyGenuine(unproven, questions, done);
-            return;
-        }
-        waitingMerges++;
-        Runnable partDone = new Runnable() {
-            private int parts = 2;
-
-            @Override
-            public void run() {
-                if (--parts == 0) {
-                    waitingMerges--;
-                    done.run();
-                }
-            }
-        };
-        applyGenuine(withoutChain, new ArrayList<>(), partDone);
-        applyGenuine(unproven, questions, partDone);
-    }
-
-    private void applyGenuine(List<Alive> unproven, List<Alive> questions, Runnable done) {
-        proofs.keepGenuine(unproven, genuine -> {
-            genuine.forEach(alive -> applyOrAsk(alive, questions));
-            admission.askAll(questions, this::accept, done);
-        });
-    }
-
-    private void applyOrAsk(Message statement, List<Alive> questions) {
-        if (statement instanceof Alive alive && admission.needsConsent(alive)) {
-            questions.add(alive);
+            merge.applyGenuine(withoutChain, new ArrayList<>(), Membership::doNothing);
         } else {
-            apply(statement);
+            waitingMerges++;
+            merge.openParts++;
+            merge.applyGenuine(withoutChain, new ArrayList<>(), () -> {
+                waitingMerges--;
+                merge.partEnded();
+            });
+        }
+        merge.applyGenuine(unproven, questions, merge::partEnded);
+    }
+
+    /** The announcements in one state, some of which wait for a chain, the application or an answer. */
+    private final class Merge {
+
+        private final boolean checked;
+        private final Runnable done;
+        private int openParts = 1;
+        private boolean ended;
+
+        Merge(boolean checked, Runnable done) {
+            this.checked = checked;
+            this.done = done;
+        }
+
+        void applyGenuine(List<Alive> unproven, List<Alive> questions, Runnable applied) {
+            proofs.keepGenuine(unproven, genuine -> {
+                genuine.forEach(alive -> applyOrAsk(alive, questions));
+                admission.askAll(questions, this::apply, applied);
+            });
+        }
+
+        void applyOrAsk(Alive alive, List<Alive> questions) {
+            if (admission.needsConsent(alive)) {
+                questions.add(alive);
+            } else {
+                apply(alive);
+            }
+        }
+
+        private void apply(Alive alive) {
+            if (checked) {
+                openParts++;
+                hearsay.check(alive, Membership.this::accept, this::partEnded);
+            } else {
+                accept(alive);
+            }
+        }
+
+        void partEnded() {
+            if (--openParts == 0 && !ended) {
+                ended = true;
+                done.run();
+            }
         }
     }
 
@@ -615,7 +694,7 @@ final class Membership {
         };
     }
 
-    private void apply(Message statement) {
+    private void applyAccusation(Message statement) {
         if (statement instanceof Dead dead) {
             dead(dead);
         } else if (statement instanceof Suspect suspect) {
@@ -627,8 +706,6 @@ final class Membership {
                     || !config.has(Refinement.HEARSAY_CONFIRMS_NOTHING)) {
                 suspect(suspect, "");
             }
-        } else if (statement instanceof Alive alive) {
-            accept(alive);
         }
     }
 

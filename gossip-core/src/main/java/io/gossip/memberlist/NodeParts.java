@@ -1,4 +1,5 @@
 package io.gossip.memberlist;
+import java.util.function.Consumer;
 
 import io.gossip.runtime.ConfigurationException;
 import io.gossip.runtime.EventLoop;
@@ -33,6 +34,9 @@ final class NodeParts implements Transport.Handler {
     final List<BroadcastQueue> queues = new ArrayList<>();
     final PacketSender sender;
     final Gossiper gossiper;
+    final RollCall rollCall;
+    final Hearsay hearsay;
+    final Absence absence;
     final Membership membership;
     final Reachability reachability;
     final Relocation relocation;
@@ -92,6 +96,9 @@ final class NodeParts implements Transport.Handler {
         this.ownMeta = new OwnMeta(config, address, application, sender, proofs);
         this.pendingAcks = new PendingAcks(environment.nonces());
         Shortcut shortcut = new Shortcut(config, loop, table, sender, this::keyIsNew);
+        this.rollCall = new RollCall(config, loop, table, pendingAcks, sender, this::streamClient);
+        this.hearsay = new Hearsay(config, loop, table, rollCall);
+        this.absence = new Absence(config, loop, table, rollCall, membershipNews, this::exchange);
         this.membership = new Membership(
                 config,
                 loop,
@@ -103,7 +110,9 @@ final class NodeParts implements Transport.Handler {
                 plausibility,
                 new SecondOpinion(config, table, health, pendingAcks, sender),
                 shortcut,
-                new Claims(config, loop, table, sender),
+                new Claims(config, loop, table, sender, rollCall),
+ hearsay,
+ absence::isOutOfDate,
                 warnings,
                 metrics,
                 announcedVersions(config.versions(), transport),
@@ -137,7 +146,7 @@ final class NodeParts implements Transport.Handler {
         this.watches = new Watches(probeTools, failureDetector, streams, badInput);
         application.onChange(watches::changed);
         this.antiEntropy = new AntiEntropy(
-                config, loop, table, membership, application, streamClient, metrics, environment.random(), warnings);
+                config, loop, table, membership, hearsay, absence, application, streamClient, metrics, environment.random(), warnings);
         this.reachability = new Reachability(
                 config,
                 loop,
@@ -145,7 +154,7 @@ final class NodeParts implements Transport.Handler {
                 membership,
                 pendingAcks,
                 sender,
-                member -> antiEntropy.exchange(member, false, ended -> {}),
+                member -> exchange(member, ended -> {}),
                 warnings);
         membership.contradictIf(reachability::accused);
         this.relocation = new Relocation(config, loop, environment.ownAddress(), table, membership, reachability);
@@ -173,7 +182,7 @@ final class NodeParts implements Transport.Handler {
                 membership,
                 pendingAcks,
                 indirectPings,
-                reachability::pinged,
+                this::pinged,
                 rejoiner::pingedByStranger,
                 certified ? new MissingKeys(loop, table, streamClient, config) : null,
                 packetKeys,
@@ -240,6 +249,15 @@ final class NodeParts implements Transport.Handler {
     /** Whether many members may lack the key of this node's packets. */
     boolean keyIsNew() {
         return packetKeys != null && packetKeys.areSpreading();
+    }
+
+    private void pinged() {
+        absence.pinged();
+        reachability.pinged();
+    }
+
+    private void exchange(InetSocketAddress member, Consumer<@Nullable String> done) {
+        antiEntropy.exchange(member, false, done);
     }
 
     private StreamClient streamClient() {

@@ -1,4 +1,6 @@
 package io.gossip.memberlist;
+import java.time.Instant;
+import java.util.HashMap;
 
 import io.gossip.runtime.EventLoop;
 import io.gossip.runtime.Timer;
@@ -8,7 +10,6 @@ import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
-import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -34,13 +35,15 @@ import org.slf4j.LoggerFactory;
  * <p>A seed is joined whichever node answers there, because the user has configured the address. A lost member has to
  * answer a ping by name first, because its address may now belong to another cluster. One that returns under a new name
  * is therefore found through the seeds. A seed that announces another address than the configured one counts as missing,
- * which costs one push/pull for each maximum delay.
+ * which costs the cluster about one push/pull for each maximum delay.
  *
- * <p>The delay between two attempts doubles up to a limit, and is shortened at random by up to a half, so that nodes
- * that start together do not retry in step. A node that is <em>alone</em> tries all seeds in parallel each time, and a
- * few lost members. A node that is <em>not alone</em> tries only one of the missing nodes, and only with the
- * probability {@code missing / members}: all nodes together make about one attempt for each missing node, regardless of
- * the size of the cluster.
+ * <p>The delay between two rounds doubles up to a limit, and is shortened at random by up to a half, so that nodes
+ * that start together do not retry in step. Most splits and restarts are over within minutes, so the limit is lower for
+ * that time after the start, and after a member has gone.
+ *
+ * <p>A node that is <em>alone</em> tries all seeds in each round, and a few lost members. In a cluster of any size,
+ * about {@value #SEARCHERS} nodes try the seeds and a member that is {@linkplain LostMembers split off}. For each other
+ * lost member, all nodes together make about one attempt for each maximum delay.
  *
  * <p>A node that is restarted before the others notice, and that is its own only seed, has no node to try. But the others
  * still probe it, so it joins the first one that it does not know.
@@ -61,7 +64,17 @@ final class Rejoiner implements MemberTable.Listener {
     /** A node that is alone tries this many lost members at once. */
     private static final int LOST_AT_ONCE = 3;
 
-    static final int MAX_LOST_MEMBERS = 128;
+    /** With this many, a round in which no node of a large cluster searches is a matter of one in 3,000. */
+    private static final int SEARCHERS = 8;
+
+    /** A node hurries for this many maximum delays: five minutes by default. */
+    private static final int HASTE_LASTS = 10;
+
+    /** Meanwhile the delay is at most the initial one multiplied by this number: 4 s by default. */
+    private static final int HASTY_DELAY = 16;
+
+    /** Further addresses of seeds wait for a later round. */
+    private static final int MAX_CONTACTED = 32;
 
     /** How long gossip may take to introduce a member, and the first pause after an unknown one was tried. */
     private static final long STRANGER_PAUSE_NANOS = Duration.ofSeconds(1).toNanos();
@@ -84,8 +97,16 @@ final class Rejoiner implements MemberTable.Listener {
     private final long initialNanos;
     private final long maxNanos;
     private final long intervalNanos;
-    private final Set<String> underWay = new HashSet<>();
-    private final Set<String> firstAttempts = new HashSet<>();
+    private final long streamTimeoutNanos;
+    private final Set<Attempt> underWay = new HashSet<>();
+    private final Set<Attempt> firstAttempts = new HashSet<>();
+
+    /** The addresses of seeds with which an exchange is running. */
+    private final Set<InetSocketAddress> contacted = new HashSet<>();
+
+    /** Seeds that have answered but announce another address, such as a load balancer, and when to ask them again. */
+    private final Map<InetSocketAddress, Long> aliases = new HashMap<>();
+
     private final List<String> firstFailures = new ArrayList<>();
 
     /** After two regular push/pulls, members that still know this node have found it. */
@@ -96,6 +117,9 @@ final class Rejoiner implements MemberTable.Listener {
     private Runnable joined = () -> {};
     private Consumer<List<String>> afterFirstAttempts = failures -> {};
     private long waitNanos;
+    private long startedAtNanos;
+    private long hastyUntilNanos;
+    private long nextAtNanos;
     private long aloneSince;
     private @Nullable Timer next;
     private boolean started;
@@ -133,8 +157,8 @@ final class Rejoiner implements MemberTable.Listener {
         Set<SeedAddress> parsed = new LinkedHashSet<>();
         settings.seeds().forEach(seed -> parsed.add(SeedAddress.parse(seed, joiner.defaultPort())));
         this.seeds = List.copyOf(parsed);
-        this.lost = new LostMembers(settings.memory().toNanos());
-        this.lostEarlier = new LostMembers(settings.memory().toNanos());
+        this.lost = new LostMembers(settings.memory(), loop::nanoTime);
+        this.lostEarlier = new LostMembers(settings.memory(), loop::nanoTime);
         this.nextStrangerNanos = loop.nanoTime();
         this.strangersUntilNanos = nextStrangerNanos
                 + (config.has(Refinement.CORRECTION)
@@ -143,6 +167,7 @@ final class Rejoiner implements MemberTable.Listener {
         this.initialNanos = settings.initialBackoff().toNanos();
         this.maxNanos = settings.maxBackoff().toNanos();
         this.intervalNanos = settings.interval().toNanos();
+        this.streamTimeoutNanos = config.streams().timeout().toNanos();
         this.waitNanos = initialNanos;
         table.listen(this);
     }
@@ -156,7 +181,9 @@ final class Rejoiner implements MemberTable.Listener {
     void start(Runnable joined) {
         this.joined = joined;
         started = true;
-        aloneSince = loop.nanoTime();
+        startedAtNanos = loop.nanoTime();
+        aloneSince = startedAtNanos;
+        hurry();
         tryOnce();
         firstAttempts.addAll(underWay);
     }
@@ -188,21 +215,28 @@ final class Rejoiner implements MemberTable.Listener {
     /** Looks for a member of an earlier run of this node like for one that has failed. Must be called before the start. */
     void lookFor(SeedAddress member) {
         if (!selfName.equals(member.name())) {
-            lost.add(member, loop.nanoTime());
+            lost.remembered(member, loop.calendarTime(), loop.calendarTime());
         }
     }
 
     /** Looks for a member that an earlier run of this node had lost. Must be called before the start. */
-    void lookForLost(SeedAddress member) {
+    void lookForLost(SeedAddress member, Instant since) {
         if (!selfName.equals(member.name())) {
-            lostEarlier.add(member, loop.nanoTime());
+            lostEarlier.remembered(member, since, loop.calendarTime());
         }
     }
 
     List<SeedAddress> lostMembers() {
-        List<SeedAddress> all = lostEarlier.all(loop.nanoTime());
-        all.addAll(lost.all(loop.nanoTime()));
+        List<SeedAddress> all = new ArrayList<>(lostEarlier.all());
+        all.addAll(lost.all());
         return all;
+    }
+
+    /** When each of the {@link #lostMembers} was lost, by name. */
+    Map<String, Instant> lostSince() {
+        Map<String, Instant> times = lostEarlier.times();
+        times.putAll(lost.times());
+        return times;
     }
 
     /** Stops looking for a lost member, because it is back, or gone on purpose. */
@@ -224,7 +258,7 @@ final class Rejoiner implements MemberTable.Listener {
         strangerPauseNanos *= 2;
         loop.schedule(alone() ? 0 : STRANGER_PAUSE_NANOS, () -> {
             if (started && table.get(name) == null) {
-                attempt(SeedAddress.of(name, Address.of(from)), false);
+                attemptLost(SeedAddress.of(name, Address.of(from)));
             }
         });
     }
@@ -244,14 +278,17 @@ final class Rejoiner implements MemberTable.Listener {
         if (!started || entry.name.equals(selfName)) {
             return;
         }
-        if (entry.state() == NodeState.DEAD) {
-            lost.add(SeedAddress.of(entry.name, entry.address), loop.nanoTime());
+        boolean isSplit = entry.state() == NodeState.DEAD
+                && lost.failed(SeedAddress.of(entry.name, entry.address), loop.calendarTime(), table.memberCount());
+        hurry();
+        if (isSplit || alone()) {
+            aliases.clear();
         }
         if (alone()) {
             aloneSince = loop.nanoTime();
             waitNanos = initialNanos;
             scheduleNext();
-        } else if (next == null) {
+        } else if (next == null || nextAtNanos - loop.nanoTime() > longestDelayNanos()) {
             scheduleNext();
         }
     }
@@ -260,59 +297,114 @@ final class Rejoiner implements MemberTable.Listener {
         return table.memberCount() <= 1;
     }
 
+    private void hurry() {
+        hastyUntilNanos = loop.nanoTime() + HASTE_LASTS * maxNanos;
+    }
+
+    private boolean isHasty() {
+        return loop.nanoTime() - hastyUntilNanos < 0;
+    }
+
+    private long longestDelayNanos() {
+        long longest = alone() ? maxNanos : intervalNanos;
+        return isHasty() ? Math.min(longest, HASTY_DELAY * initialNanos) : longest;
+    }
+
     private void tryOnce() {
         next = null;
         scheduleNext();
+        aliases.values().removeIf(until -> loop.nanoTime() - until >= 0);
         lonely = alone();
+        if (random.nextInt(Math.max(1, table.memberCount())) < SEARCHERS) {
+            seeds.forEach(this::attemptSeed);
+            lost.oneSplitOff(random).forEach(this::attemptLost);
+        }
         if (lonely) {
-            seeds.forEach(seed -> attempt(seed, true));
-            attemptSome(lost, LOST_AT_ONCE);
-            attemptSome(lostEarlier, LOST_AT_ONCE);
+            lost.some(LOST_AT_ONCE, random).forEach(this::attemptLost);
+            lostEarlier.some(LOST_AT_ONCE, random).forEach(this::attemptLost);
             return;
         }
         lostEarlier.moveTo(lost);
-        int lostMembers = lost.size(loop.nanoTime());
-        if (random.nextDouble() * table.memberCount() < seeds.size() + lostMembers) {
-            int chosen = random.nextInt(seeds.size() + lostMembers);
-            if (chosen < seeds.size()) {
-                attempt(seeds.get(chosen), true);
-            } else {
-                attemptSome(lost, 1);
-            }
+        double share = Math.min(1, (double) lost.size() / table.memberCount());
+        if (random.nextDouble() * intervalNanos < share * longestDelayNanos()) {
+            lost.some(1, random).forEach(this::attemptLost);
         }
     }
 
-    /** Schedules the next attempt, unless there is no node to try. */
+    /** Schedules the next round, unless there is no node to try. */
     private void scheduleNext() {
         if (next != null) {
             next.cancel();
             next = null;
         }
-        long longest = alone() ? maxNanos : intervalNanos;
+        long longest = longestDelayNanos();
         if (longest == 0 || (seeds.isEmpty() && lostMembers().isEmpty())) {
             return;
         }
         waitNanos = Math.min(waitNanos, longest);
-        next = loop.schedule(waitNanos / 2 + random.nextLong(waitNanos / 2 + 1), this::tryOnce);
+        long delayNanos = shortened(waitNanos);
+        nextAtNanos = loop.nanoTime() + delayNanos;
+        next = loop.schedule(delayNanos, this::tryOnce);
         waitNanos = waitNanos > longest / 2 ? longest : waitNanos * 2;
     }
 
-    private void attemptSome(LostMembers members, int count) {
-        members.some(count, random, loop.nanoTime()).forEach(member -> attempt(member, false));
+    private long shortened(long nanos) {
+        return nanos / 2 + random.nextLong(nanos / 2 + 1);
     }
 
-    /**
-     * Contacts one address, unless an attempt is still running there. An address that does not answer therefore delays
-     * no other one.
-     */
-    private void attempt(SeedAddress where, boolean isSeed) {
-        String address = where.host() + " " + where.port(); // regardless of the name
-        if (!underWay.add(address)) {
-            return;
+    /** The name is resolved again while an earlier attempt still waits for an address, which may be out of date. */
+    private void attemptSeed(SeedAddress seed) {
+        if (underWay.stream().noneMatch(other -> other.isSeed && other.where.equals(seed) && !other.resolved)) {
+            Attempt attempt = new Attempt(seed, true);
+            Predicate<InetSocketAddress> skipped = address -> {
+                attempt.resolved = true;
+                return needless(address)
+                        || aliases.containsKey(address)
+                        || contacted.contains(address)
+                        || contacted.size() >= MAX_CONTACTED;
+            };
+            attempt.start(skipped, this::exchangeWithSeed);
         }
-        Consumer<JoinResult> done = result -> {
-            underWay.remove(address);
-            if (firstAttempts.remove(address)) {
+    }
+
+    /** A node in a hurry gives up after one delay, because a connection that began during a split may not notice its end. */
+    private void attemptLost(SeedAddress member) {
+        if (underWay.stream().noneMatch(other -> !other.isSeed && other.isAt(member))) {
+            long timeoutNanos =
+                    isHasty() ? Math.min(streamTimeoutNanos, HASTY_DELAY * initialNanos) : streamTimeoutNanos;
+            String name = String.valueOf(member.name());
+            new Attempt(member, false)
+                    .start(
+                            this::needless,
+                            (found, ended) -> antiEntropy.exchangeWithLost(
+                                    name, found, timeoutNanos, () -> replaced(member), ended));
+        }
+    }
+
+    /** Contacts one seed or lost member. An address that does not answer delays no other attempt. */
+    private final class Attempt {
+
+        final SeedAddress where;
+        final boolean isSeed;
+        boolean resolved;
+
+        Attempt(SeedAddress where, boolean isSeed) {
+            this.where = where;
+            this.isSeed = isSeed;
+        }
+
+        boolean isAt(SeedAddress other) {
+            return where.host().equals(other.host()) && where.port() == other.port();
+        }
+
+        void start(Predicate<InetSocketAddress> skipped, Joiner.Exchange exchange) {
+            underWay.add(this);
+            joiner.join(List.of(where), skipped, exchange, this::ended);
+        }
+
+        private void ended(JoinResult result) {
+            underWay.remove(this);
+            if (firstAttempts.remove(this)) {
                 firstFailures.addAll(result.failures());
                 if (!isJoining()) {
                     afterFirstAttempts.accept(List.copyOf(firstFailures));
@@ -322,20 +414,19 @@ final class Rejoiner implements MemberTable.Listener {
             if (started) {
                 tried(where, isSeed, result);
             }
-        };
-        if (isSeed) {
-            joiner.join(List.of(where), this::needless, this::exchangeWithSeed, done);
-        } else {
-            String name = String.valueOf(where.name());
-            Joiner.Exchange byName =
-                    (found, ended) -> antiEntropy.exchangeWithLost(name, found, () -> replaced(where), ended);
-            joiner.join(List.of(where), this::needless, byName, done);
         }
     }
 
     private void exchangeWithSeed(InetSocketAddress seed, Consumer<@Nullable String> done) {
         AtomicBoolean mismatched = new AtomicBoolean();
+        contacted.add(seed);
         antiEntropy.exchangeWithSeed(seed, () -> mismatched.set(true), failure -> {
+            contacted.remove(seed);
+            if (failure == null && !alone() && !needless(seed)) {
+                // Young nodes ask sooner: a load balancer may have paired them off into several clusters.
+                long eachNanos = Math.min(intervalNanos, loop.nanoTime() - startedAtNanos);
+                aliases.put(seed, loop.nanoTime() + shortened(eachNanos) * table.memberCount());
+            }
             if (failure != null && mismatched.get() && started && alone() && !rejected && hasWaited()) {
                 rejected = true;
                 informed = true;
@@ -415,73 +506,6 @@ final class Rejoiner implements MemberTable.Listener {
                     + silentSeeds.values().stream().limit(FAILURES_SHOWN).collect(Collectors.joining("; "));
             if (isNews) {
                 log.warn("{}", warnings.add("", "This node is alone, as {}. {}; still trying", isolation, advice()));
-            }
-        }
-    }
-
-    /**
-     * Members that failed without leaving, so that this node can try to reach them again. They are remembered for longer
-     * than in the {@link MemberTable}, but neither forever nor in unlimited number. If there are too many, the latest are
-     * kept: the first one that is found again brings back the others.
-     */
-    static final class LostMembers {
-
-        private record Lost(SeedAddress address, long sinceNanos) {}
-
-        private final long memoryNanos;
-
-        /** In the order in which they were lost. */
-        private final Map<String, Lost> byName = new LinkedHashMap<>();
-
-        LostMembers(long memoryNanos) {
-            this.memoryNanos = memoryNanos;
-        }
-
-        /** The address must have a name. */
-        void add(SeedAddress member, long nowNanos) {
-            String name = String.valueOf(member.name());
-            byName.remove(name);
-            byName.put(name, new Lost(member, nowNanos));
-            if (byName.size() > MAX_LOST_MEMBERS) {
-                byName.remove(byName.keySet().iterator().next());
-            }
-            expire(nowNanos);
-        }
-
-        void remove(String name) {
-            byName.remove(name);
-        }
-
-        void moveTo(LostMembers other) {
-            byName.values().forEach(member -> other.add(member.address, member.sinceNanos));
-            byName.clear();
-        }
-
-        List<SeedAddress> all(long nowNanos) {
-            expire(nowNanos);
-            return byName.values().stream().map(Lost::address).collect(Collectors.toCollection(ArrayList::new));
-        }
-
-        int size(long nowNanos) {
-            expire(nowNanos);
-            return byName.size();
-        }
-
-        /** Up to {@code count} of them, chosen at random. */
-        List<SeedAddress> some(int count, RandomGenerator random, long nowNanos) {
-            expire(nowNanos);
-            List<Lost> left = new ArrayList<>(byName.values());
-            List<SeedAddress> some = new ArrayList<>();
-            while (some.size() < count && !left.isEmpty()) {
-                some.add(left.remove(random.nextInt(left.size())).address);
-            }
-            return some;
-        }
-
-        private void expire(long nowNanos) {
-            Iterator<Lost> oldestFirst = byName.values().iterator();
-            while (oldestFirst.hasNext() && nowNanos - oldestFirst.next().sinceNanos >= memoryNanos) {
-                oldestFirst.remove();
             }
         }
     }

@@ -1,4 +1,7 @@
 package io.gossip.serf;
+import io.gossip.wire.Address;
+import java.util.Collection;
+import java.util.stream.Stream;
 
 import io.gossip.memberlist.MemberlistConfig;
 import io.gossip.runtime.EventLoop;
@@ -25,14 +28,12 @@ import java.util.TreeSet;
  * nodes keep finding silent members.
  *
  * <p>The suspicion ends for each member when it returns. It ends for all others some time after the silent members have ceased to be most,
- * or after any node has joined: by then this node is connected again, and every live member has announced itself.
+ * or after nodes have joined at two addresses that fell silent when the cut began: by then this node is connected again, and every live
+ * member has announced itself. Other joins prove nothing, because nodes also start and restart on this side of a cut.
  */
 final class CutOffCheck {
 
-    /**
-     * Members that fail within this time, with no node joining in between, count as failed together. A large cluster needs this long to
-     * detect all failures.
-     */
+    /** Members that fail within this time count as failed together. A large cluster needs this long to detect all failures. */
     private static final long TOGETHER_NANOS = 60_000_000_000L;
 
     /** How long live members need to announce themselves. */
@@ -40,6 +41,9 @@ final class CutOffCheck {
 
     /** How many members must answer to speak for all that are not suspected. */
     private static final int SAMPLE = 4;
+
+    /** One may be a member on this side, which crashed when the cut began. */
+    private static final int WITNESSES = 2;
 
     private static final Comparator<MemberRow> BY_LAST_ANSWER =
             (one, other) -> one.answeredAtNanos == other.answeredAtNanos
@@ -70,12 +74,17 @@ final class CutOffCheck {
     /** Members that have failed together and stay suspected, in the order of their last answers. */
     private final NavigableSet<MemberRow> missed;
 
-    private boolean someoneJoined;
+    /** The addresses that were silent when this node found that it is cut off. */
+    private final Set<Address> behindTheCut = new HashSet<>();
+
+    /** At how many of them a node has joined since. */
+    private int witnesses;
 
     /** When most members were last found silent. */
     private long cutOffAtNanos;
 
-    private long joinedAtNanos;
+    /** When enough witnesses had joined. */
+    private long connectedAtNanos;
 
     CutOffCheck(SerfConfig config, EventLoop loop, Members members, Outbox outbox) {
         MemberlistConfig memberlist = config.memberlist();
@@ -85,7 +94,6 @@ final class CutOffCheck {
         this.loop = loop;
         this.members = members;
         this.outbox = outbox;
-        this.joinedAtNanos = loop.nanoTime();
         this.silent = members.select(
                 row -> members.isPresentOther(row) && row.suspected && !row.refused, new LinkedHashSet<>());
         this.answering = members.select(row -> mayAnswer(row) && hasAnswered(row), new LinkedHashSet<>());
@@ -104,7 +112,7 @@ final class CutOffCheck {
             return;
         }
         long now = loop.nanoTime();
-        failed.removeIf(row -> now - row.goneAtNanos >= TOGETHER_NANOS || row.goneAtNanos - joinedAtNanos < 0);
+        failed.removeIf(row -> now - row.goneAtNanos >= TOGETHER_NANOS);
         long sinceLastAnswer = missed.isEmpty() ? Long.MAX_VALUE : now - missed.last().answeredAtNanos;
         for (MemberRow row : failed) {
             sinceLastAnswer = Math.min(sinceLastAnswer, now - row.answeredAtNanos);
@@ -116,7 +124,13 @@ final class CutOffCheck {
             }
         }
         if (isCutOff(missed.size() + together.size())) {
-            someoneJoined = false;
+            if (missed.isEmpty() || witnesses >= WITNESSES) {
+                witnesses = 0;
+                behindTheCut.clear();
+                Stream.of(missed, together, silent)
+                        .flatMap(Collection::stream)
+                        .forEach(row -> behindTheCut.add(row.node().address()));
+            }
             cutOffAtNanos = now;
             together.forEach(row -> suspect(row, true));
         }
@@ -169,9 +183,9 @@ final class CutOffCheck {
     /** Called when a node has joined. */
     void joined(MemberRow row) {
         answered(row);
-        if (!members.isSelf(row)) {
-            someoneJoined = true;
-            joinedAtNanos = loop.nanoTime();
+        if (behindTheCut.remove(row.node().address()) && ++witnesses == WITNESSES) {
+            connectedAtNanos = loop.nanoTime();
+            loop.schedule(RETURN_NANOS, this::check);
         }
     }
 
@@ -181,7 +195,7 @@ final class CutOffCheck {
         if (isCutOff(missed.size())) {
             cutOffAtNanos = now;
         }
-        if ((someoneJoined && now - joinedAtNanos >= RETURN_NANOS) || now - cutOffAtNanos >= RETURN_NANOS) {
+        if ((witnesses >= WITNESSES && now - connectedAtNanos >= RETURN_NANOS) || now - cutOffAtNanos >= RETURN_NANOS) {
             List.copyOf(missed).forEach(row -> suspect(row, false));
         }
     }

@@ -1,4 +1,6 @@
 package io.gossip.serf;
+import java.time.Duration;
+import io.gossip.runtime.EventLoop;
 
 import io.gossip.wire.Address;
 import io.gossip.wire.Bytes;
@@ -11,9 +13,21 @@ import java.util.function.BiConsumer;
  * Finds members that are {@link MemberStatus#LEAVING} for too long, and sends them the leave intent so that they can refute it. The intent
  * may have reached this node but not the member, or have the same Lamport time as another one. The member then does not refute it, and
  * would stay {@code LEAVING} forever, as it does in Go.
+ *
+ * <p>A member that has just joined is asked sooner, because the intent is probably that of an earlier node with its name.
  */
 final class LeaveCheck {
 
+    /** A member counts as new for this long after it has announced itself. */
+    private static final long NEW_NANOS = Duration.ofMinutes(1).toNanos();
+
+    /** A real leave is usually over within this time. */
+    private static final long LEAVE_NANOS = Duration.ofSeconds(1).toNanos();
+
+    private static final int EARLY_QUESTIONS = 3;
+
+    private final EventLoop loop;
+    private final LamportClock clock;
     private final Members members;
     private final BiConsumer<Address, Bytes> sender;
 
@@ -25,7 +39,9 @@ final class LeaveCheck {
      *
      * @param sender sends a message to one address
      */
-    LeaveCheck(Members members, BiConsumer<Address, Bytes> sender) {
+    LeaveCheck(EventLoop loop, LamportClock clock, Members members, BiConsumer<Address, Bytes> sender) {
+        this.loop = loop;
+        this.clock = clock;
         this.members = members;
         this.sender = sender;
     }
@@ -37,12 +53,33 @@ final class LeaveCheck {
             if (row.status == MemberStatus.LEAVING && !members.isSelf(row)) {
                 now.put(row.name, row.statusTime);
                 if (Objects.equals(leaving.get(row.name), row.statusTime)) {
-                    // One later than the original intent, or the member would ignore it as old.
-                    LeaveIntent question = new LeaveIntent(row.statusTime + 1, row.name, false);
-                    sender.accept(row.node().address(), question.encode());
+                    ask(row);
                 }
             }
         }
         leaving = now;
+    }
+
+    /** Called when a member has become {@code LEAVING}. */
+    void leaves(MemberRow row) {
+        if (!members.isSelf(row) && loop.nanoTime() - row.newsAtNanos < NEW_NANOS) {
+            askSoon(row, EARLY_QUESTIONS);
+        }
+    }
+
+    private void askSoon(MemberRow row, int questions) {
+        loop.schedule(LEAVE_NANOS, () -> {
+            if (row.status == MemberStatus.LEAVING) {
+                ask(row);
+                if (questions > 1) {
+                    askSoon(row, questions - 1);
+                }
+            }
+        });
+    }
+
+    /** The clock is later than the original intent, and than a refutation that this node may have missed. The member ignores older ones. */
+    private void ask(MemberRow row) {
+        sender.accept(row.node().address(), new LeaveIntent(clock.time(), row.name, false).encode());
     }
 }

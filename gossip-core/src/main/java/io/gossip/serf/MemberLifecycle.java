@@ -72,6 +72,7 @@ final class MemberLifecycle implements EventDelegate {
     private final CutOffCheck cutOffCheck;
     private final Runnable flapped;
     private Consumer<MemberRow> onJoined = row -> {};
+    private Consumer<MemberRow> onLeaving = row -> {};
 
     /**
      * Creates the rules for one node.
@@ -130,6 +131,11 @@ final class MemberLifecycle implements EventDelegate {
         onJoined = follower;
     }
 
+    /** Sets what is called when a member has become {@code LEAVING}. */
+    void onLeaving(Consumer<MemberRow> follower) {
+        onLeaving = follower;
+    }
+
     /** memberlist: a node became a member or returned (6.2). */
     @Override
     public void joined(Node node) {
@@ -145,6 +151,9 @@ final class MemberLifecycle implements EventDelegate {
             row.because(Reason.JOINED, List.of(), loop);
             row.newsAtNanos = loop.nanoTime();
             members.add(row);
+            if (row.status == MemberStatus.LEAVING) {
+                onLeaving.accept(row);
+            }
         } else {
             boolean moved = !node.address().equals(row.node().address());
             row.because(moved ? Reason.MOVED : Reason.RETURNED, List.of(), loop);
@@ -345,6 +354,7 @@ final class MemberLifecycle implements EventDelegate {
                 row.status = MemberStatus.LEAVING;
                 members.changed(row);
                 outbox.changed();
+                onLeaving.accept(row);
             }
             case FAILED -> {
                 row.because(Reason.DECLARED, declaredBy, loop);

@@ -1,4 +1,7 @@
 package io.gossip.serf;
+import java.time.Instant;
+import java.util.Map;
+import io.gossip.memberlist.MemberlistNode;
 
 import io.gossip.memberlist.SeedAddress;
 import io.gossip.runtime.NamedList;
@@ -7,7 +10,6 @@ import io.gossip.snapshot.SnapshotFile;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -49,17 +51,18 @@ final class Recorder {
     /**
      * Records the members; must be called each time they have been published.
      *
-     * @param lost returns the members that this node looks for
+     * @param node knows the members that it looks for
      * @param memberTime time of the last message about members
      * @param eventTime user events up to this time are older than this node's membership
      */
-    void published(Members members, Supplier<List<SeedAddress>> lost, long memberTime, long eventTime) {
+    void published(Members members, MemberlistNode node, long memberTime, long eventTime) {
         SnapshotFile to = file;
         if (to != null) {
-            List<SeedAddress> missing = lost.get();
+            List<SeedAddress> missing = node.lostMembers();
+            Map<String, Instant> since = node.lostSince();
             outbox.run(() -> {
                 write(to, members.view());
-                to.lost(missing);
+                to.lost(missing, since);
                 to.memberTime(memberTime);
                 to.eventTime(eventTime);
             });

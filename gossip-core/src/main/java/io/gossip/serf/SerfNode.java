@@ -173,7 +173,8 @@ public final class SerfNode {
         broadcasts.attach(memberlist);
         direct.attach(memberlist);
         outgoingQueries.attach(memberlist, queries);
-        this.leaveCheck = new LeaveCheck(members, outgoingQueries::send);
+        this.leaveCheck = new LeaveCheck(loop, clock, members, outgoingQueries::send);
+        lifecycle.onLeaving(leaveCheck::leaves);
         if (config.replayEvents()) {
             delegate.replayEvents();
         }
@@ -206,7 +207,7 @@ public final class SerfNode {
         userEvents.joined(last.eventTime() + 1);
         queries.resume(last.queryTime());
         last.members().forEach(memberlist::lookFor);
-        last.lost().forEach(memberlist::lookForLost);
+        last.lost().forEach(lost -> memberlist.lookForLost(lost, last.lostSince(lost).orElseGet(loop::calendarTime)));
         if (!last.members().isEmpty()) {
             delegate.replayEvents(); // those that it has missed
         }
@@ -402,7 +403,7 @@ public final class SerfNode {
 
     /** Must be called each time the members have been published. */
     void published() {
-        recorder.published(members, memberlist::lostMembers, clock.time() - 1, userEvents.past());
+        recorder.published(members, memberlist, clock.time() - 1, userEvents.past());
     }
 
     /** Announces this node and starts all periodic tasks. */

@@ -1,4 +1,10 @@
 package io.gossip.snapshot;
+import io.gossip.internal.Internal;
+import java.time.Instant;
+import java.time.DateTimeException;
+import java.time.temporal.ChronoUnit;
+import java.util.HashMap;
+import java.util.Optional;
 
 import io.gossip.memberlist.SeedAddress;
 import io.gossip.wire.Address;
@@ -28,6 +34,9 @@ public final class Snapshot {
     /** A comment, so that Go agents and older releases skip it. The next other line about the member ends it. */
     private static final String LOST = "# lost: ";
 
+    /** Follows such a comment, with the seconds since 1970 and the name. */
+    private static final String LOST_SINCE = "# lost since: ";
+
     private static final List<String> ALL =
             List.of(ALIVE, NOT_ALIVE, CLOCK, EVENT_CLOCK, QUERY_CLOCK, LEAVE, COORDINATE, COMMENT);
 
@@ -37,6 +46,8 @@ public final class Snapshot {
     private final Map<String, SeedAddress> members = new LinkedHashMap<>();
 
     private final Map<String, SeedAddress> lost = new LinkedHashMap<>();
+
+    private final Map<String, Instant> lostSince = new HashMap<>();
 
     private long memberTime;
     private long eventTime;
@@ -60,6 +71,17 @@ public final class Snapshot {
      */
     public List<SeedAddress> lost() {
         return new ArrayList<>(lost.values());
+    }
+
+    /**
+     * When one of the {@link #lost} members failed. May change in any release.
+     *
+     * @param member one of them
+     * @return empty if the file does not say
+     */
+    @Internal
+    public Optional<Instant> lostSince(SeedAddress member) {
+        return Optional.ofNullable(lostSince.get(member.name()));
     }
 
     /**
@@ -99,13 +121,14 @@ public final class Snapshot {
      * @return false if the line is malformed; it then has no effect
      */
     boolean apply(String line) {
-        if (line.isBlank() || line.equals(LEAVE) || (line.startsWith(COMMENT) && !line.startsWith(LOST))) {
+        boolean isOtherComment = line.startsWith(COMMENT) && !line.startsWith(LOST) && !line.startsWith(LOST_SINCE);
+        if (line.isBlank() || line.equals(LEAVE) || isOtherComment) {
             return true;
         }
         int value = line.indexOf(": ") + 2;
         try {
             return apply(line.substring(0, value), line.substring(value));
-        } catch (IllegalArgumentException malformed) {
+        } catch (IllegalArgumentException | DateTimeException malformed) {
             return false;
         }
     }
@@ -122,6 +145,14 @@ public final class Snapshot {
                 forget(name);
                 (key.equals(ALIVE) ? members : lost).put(name, new SeedAddress(name, address.host(), address.port()));
             }
+            case LOST_SINCE -> {
+                int space = value.indexOf(' ');
+                Instant since = Instant.ofEpochSecond(Long.parseLong(value.substring(0, Math.max(0, space))));
+                String name = value.substring(space + 1);
+                if (lost.containsKey(name)) {
+                    lostSince.put(name, since);
+                }
+            }
             case NOT_ALIVE -> forget(value);
             case CLOCK -> memberTime = Long.parseUnsignedLong(value);
             case EVENT_CLOCK -> eventTime = Long.parseUnsignedLong(value);
@@ -137,6 +168,7 @@ public final class Snapshot {
     private void forget(String name) {
         members.remove(name);
         lost.remove(name);
+        lostSince.remove(name);
     }
 
     /** Whether a text may be the first part of a line, as a crash leaves it. */
@@ -167,11 +199,21 @@ public final class Snapshot {
      * The lines that change the recorded lost members to the given ones. Those that are recorded as alive stay so.
      *
      * @param failed by name
+     * @param since when they were lost, as far as that is known
      */
-    List<String> changesToLost(Map<String, SeedAddress> failed) {
+    List<String> changesToLost(Map<String, SeedAddress> failed, Map<String, Instant> since) {
         Map<String, SeedAddress> others = new LinkedHashMap<>(failed);
         others.keySet().removeIf(members::containsKey);
-        return changes(lost, others, LOST);
+        List<String> lines = changes(lost, others, LOST);
+        others.forEach((name, address) -> {
+            Instant time = since.get(name);
+            if (time != null
+                    && !(address.equals(lost.get(name))
+                            && time.truncatedTo(ChronoUnit.SECONDS).equals(lostSince.get(name)))) {
+                lines.add(sinceLine(name, time));
+            }
+        });
+        return lines;
     }
 
     private static List<String> changes(Map<String, SeedAddress> from, Map<String, SeedAddress> to, String key) {
@@ -193,11 +235,18 @@ public final class Snapshot {
     List<String> lines() {
         List<String> lines = new ArrayList<>();
         members.values().forEach(address -> lines.add(line(ALIVE, address)));
-        lost.values().forEach(address -> lines.add(line(LOST, address)));
+        lost.forEach((name, address) -> {
+            lines.add(line(LOST, address));
+            lostSince(address).ifPresent(time -> lines.add(sinceLine(name, time)));
+        });
         lines.add(CLOCK + Long.toUnsignedString(memberTime));
         lines.add(EVENT_CLOCK + Long.toUnsignedString(eventTime));
         lines.add(QUERY_CLOCK + Long.toUnsignedString(queryTime));
         return lines;
+    }
+
+    private static String sinceLine(String name, Instant time) {
+        return LOST_SINCE + time.getEpochSecond() + ' ' + name;
     }
 
     private static String line(String key, SeedAddress member) {

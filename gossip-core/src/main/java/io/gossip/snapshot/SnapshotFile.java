@@ -1,4 +1,5 @@
 package io.gossip.snapshot;
+import java.time.Instant;
 
 import io.gossip.internal.Internal;
 import io.gossip.memberlist.SeedAddress;
@@ -203,7 +204,18 @@ public final class SnapshotFile implements AutoCloseable {
      * @param failed their names and addresses
      */
     public synchronized void lost(List<SeedAddress> failed) {
-        append(snapshot.changesToLost(byName(failed)));
+        lost(failed, Map.of());
+    }
+
+    /**
+     * Like {@link #lost(List)}, with times, so that a restart does not prolong the search either. May change in any release.
+     *
+     * @param failed their names and addresses
+     * @param since when they were lost, by name
+     */
+    @Internal
+    public synchronized void lost(List<SeedAddress> failed, Map<String, Instant> since) {
+        append(snapshot.changesToLost(byName(failed), since));
     }
 
     private static Map<String, SeedAddress> byName(List<SeedAddress> members) {

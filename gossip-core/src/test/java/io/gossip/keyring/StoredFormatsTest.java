@@ -1,4 +1,6 @@
 package io.gossip.keyring;
+import java.time.Instant;
+import java.util.Optional;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -53,6 +55,21 @@ class StoredFormatsTest {
             assertThat(file.snapshot().lost())
                     .containsExactly(
                             new SeedAddress("web 3", "10.0.0.3", 7946), new SeedAddress("web2", "10.0.0.2", 7946));
+        }
+    }
+
+    @Test
+    void snapshotOfVersion3(@TempDir Path folder) throws Exception {
+        Path copy = Files.copy(file("snapshot-3.txt"), folder.resolve("snapshot"));
+        SnapshotFile.open(copy, () -> 0).close(); // shortens it
+
+        try (SnapshotFile file = SnapshotFile.open(copy, () -> 0)) {
+            Snapshot snapshot = file.snapshot();
+            assertThat(snapshot.lost()).extracting(SeedAddress::name).containsExactly("web 3", "web5", "web2");
+            assertThat(snapshot.lost())
+                    .map(snapshot::lostSince)
+                    .containsExactly(
+                            Optional.of(Instant.parse("2026-12-26T19:30:20Z")), Optional.empty(), Optional.empty());
         }
     }
 

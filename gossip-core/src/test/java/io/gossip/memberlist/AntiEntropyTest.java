@@ -106,10 +106,10 @@ class AntiEntropyTest {
 
     @Test
     void logsWhenTwoClustersMerge() {
-        rig.peer("b");
+        rig.peers("b", "d");
         try (RecordedLog log = new RecordedLog()) {
             joinedBy(known("c", 1, NodeState.ALIVE));
-            joinedBy(known("d", 1, NodeState.ALIVE), known("c", 1, NodeState.ALIVE));
+            joinedBy(known("e", 1, NodeState.ALIVE), known("c", 1, NodeState.ALIVE));
             assertThat(log.messagesOf("AntiEntropy"))
                     .as("one that joins, and the rest of a cluster")
                     .isEmpty();
@@ -187,6 +187,8 @@ class AntiEntropyTest {
                 rig.loop,
                 rig.table,
                 rig.membership,
+                rig.parts.hearsay,
+                rig.parts.absence,
                 application,
                 rig.streamClient,
                 rig.metrics,

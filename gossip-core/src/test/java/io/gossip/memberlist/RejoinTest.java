@@ -152,20 +152,20 @@ class RejoinTest {
         assertThat(nodes.get(0).lookups).isNotEmpty();
     }
 
-    /** A cluster of any size makes about one attempt for each lost member and missing seed in 22 s, not one a node. */
+    /** A cluster of any size makes about one attempt for each lost member in 22 s, and eight for each seed, not one a node. */
     @ParameterizedTest(name = "{0} nodes")
     @ValueSource(ints = {10, 25})
     void lostMemberIsNotOverrunWithAttempts(int size) {
         cluster = new TestCluster(3, name -> MemberlistConfig.lan(name).seeds(List.of("10.0.0.2", "10.77.0.1")));
         List<TestNode> nodes = cluster.form(size);
         nodes.get(3).kill();
-        cluster.advance(Duration.ofMinutes(2));
+        cluster.advance(Duration.ofMinutes(6));
         nodes.forEach(node -> node.lookups.clear());
         cluster.advance(Duration.ofMinutes(20));
         List<String> lookups =
                 cluster.running.stream().flatMap(node -> node.lookups.stream()).toList();
-        // Waits are 15 to 30 s: 53 on average for each of three, one of which is a member and only looked up.
-        assertThat(lookups).hasSizeBetween(100, 220);
+        // Waits are 15 to 30 s, so there are 53 rounds on average.
+        assertThat(lookups.stream().filter("10.77.0.1"::equals)).hasSizeBetween(350, 500);
         assertThat(lookups.stream().filter(nodes.get(3).host::equals)).hasSizeBetween(25, 80);
     }
 

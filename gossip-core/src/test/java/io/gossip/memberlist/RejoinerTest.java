@@ -39,12 +39,44 @@ class RejoinerTest {
     }
 
     @Test
-    void doublesTheWaitUpToTheLongest() {
+    void doublesTheWaitUpToFourSecondsAndAfterFiveMinutesUpToTheLongest() {
         start("10.0.0.2");
-        rig.time.advance(Duration.ofMinutes(3));
-        assertThat(waits())
-                .startsWith(250L, 500L, 1000L, 2000L, 4000L, 8000L, 16_000L, 30_000L, 30_000L)
-                .doesNotContain(60_000L);
+        rig.time.advance(Duration.ofMinutes(5));
+        assertThat(waits()).startsWith(250L, 500L, 1000L, 2000L, 4000L).allMatch(wait -> wait <= 4000);
+        rig.time.advance(Duration.ofMinutes(2));
+        assertThat(waits()).containsSequence(4000L, 8000L, 16_000L, 30_000L, 30_000L);
+    }
+
+    @Test
+    void hurriesAgainWhenAMemberHasGone() {
+        rig.peers("b", "c", "d", "e");
+        start("10.0.0.9");
+        rig.time.advance(Duration.ofMinutes(10));
+        attempts.clear();
+        rig.membership.dead(left("b", 1));
+        rig.time.advance(Duration.ofSeconds(12));
+        assertThat(attempts).hasSize(3);
+    }
+
+    @Test
+    void aNewAddressOfASeedIsTriedWhileTheOldOneDoesNotAnswer() {
+        Peer stale = rig.stranger("c").hangsOnStreams();
+        cluster("b", "b");
+        rig.net.name("seed.example", host(stale));
+        start("seed.example");
+        rig.advanceMillis(1000);
+        rig.net.name("seed.example", "10.0.0.2");
+        rig.advanceMillis(1000);
+        assertThat(joined).isOne();
+    }
+
+    @Test
+    void aLoadBalancerAsSeedGetsAboutOneExchangeFromTheWholeClusterInEachInterval() {
+        rig.peers("b", "c", "d");
+        Peer balancer = cluster("z", "b", "c", "d");
+        start(host(balancer));
+        rig.time.advance(Duration.ofHours(1));
+        assertThat(balancer.requests).as("a quarter of 120 intervals").hasSizeBetween(20, 36);
     }
 
     @Test
@@ -61,11 +93,10 @@ class RejoinerTest {
 
     @Test
     void aSeedThatDoesNotAnswerHoldsUpNoOther() {
-        rig.net.blockStreams(rig.socket.localAddress(), rig.stranger("c").socketAddress);
+        Peer c = rig.stranger("c").hangsOnStreams();
         start("10.0.0.3", "10.0.0.2");
         rig.time.advance(Duration.ofSeconds(5));
-        assertThat(attempts.stream().filter(attempt -> attempt.host.equals("10.0.0.3")))
-                .hasSize(1);
+        assertThat(c.requests).hasSize(1);
         assertThat(attempts.stream().filter(attempt -> attempt.host.equals("10.0.0.2")))
                 .hasSize(5);
     }
@@ -115,14 +146,17 @@ class RejoinerTest {
     }
 
     @Test
-    void seedOutsideTheClusterIsStillTriedOccasionally() {
+    void aSeedOutsideTheClusterIsTriedInEveryIntervalHoweverManyMembersAreLost() {
         rig.peers("b", "c", "d", "e");
-        start("10.0.0.9");
-        rig.time.advance(Duration.ofMinutes(1));
+        start("10.0.0.99");
+        for (char name = 'f'; name <= 'y'; name++) {
+            rig.peer(String.valueOf(name));
+            rig.membership.dead(dead(String.valueOf(name), 1, "b"));
+        }
+        rig.time.advance(Duration.ofMinutes(10));
         attempts.clear();
-        rig.time.advance(Duration.ofHours(5));
-        // 600 intervals of 30 s, each with a chance of one in five.
-        assertThat(attempts).hasSizeBetween(90, 150);
+        rig.time.advance(Duration.ofHours(1));
+        assertThat(attempts).filteredOn(attempt -> attempt.host.equals("10.0.0.99")).hasSize(120);
     }
 
     @Test
@@ -243,7 +277,7 @@ class RejoinerTest {
         start(new SplittableRandom(1), settings -> settings);
         names.forEach(name -> rig.membership.dead(dead(name, 1, "x")));
         rig.advanceMillis(250);
-        assertThat(attempts).hasSize(3);
+        assertThat(attempts).as("three, and perhaps another that is split off").hasSizeBetween(3, 4);
         rig.time.advance(Duration.ofMinutes(5));
         assertThat(attempts.stream().map(Attempt::host).distinct()).hasSize(6);
     }
@@ -258,7 +292,7 @@ class RejoinerTest {
         rig.membership.dead(dead("b", 1, "c"));
         startNanos = rig.time.nanoTime();
         rig.time.advance(Duration.ofSeconds(34));
-        assertThat(attempts).extracting(Attempt::atMillis).startsWith(250L, 750L, 1750L);
+        assertThat(attempts).extracting(Attempt::atMillis).startsWith(250L, 250L, 750L, 750L, 1750L); // as seed and as member
     }
 
     @Test

@@ -122,16 +122,6 @@ class CutOffCheckTest {
     }
 
     @Test
-    void memberThatFailedBeforeAJoinHasNotFailedTogetherWithTheRest() {
-        rig.gone("a");
-        rig.time.advance(Duration.ofSeconds(20));
-        rig.join("successor");
-        rig.time.advance(Duration.ofSeconds(20));
-        List.of("b", "c", "d", "successor").forEach(rig::gone);
-        assertThat(suspected()).containsExactly("b", "c", "d", "successor");
-    }
-
-    @Test
     void halfOfTheClusterIsNotMost() {
         rig.leaveIntent("d", 9);
         rig.gone("d");
@@ -156,10 +146,44 @@ class CutOffCheckTest {
         rig.cutOffCheck.check();
         assertThat(suspected()).containsExactly("a", "b", "c");
         rig.join("a");
+        rig.answered("d");
         rig.cutOffCheck.check();
         assertThat(suspected()).containsExactly("b", "c");
-        rig.time.advance(Duration.ofSeconds(10));
+        rig.time.advance(Duration.ofSeconds(8));
+        answerInTurn("a", "d");
         rig.cutOffCheck.check();
+        assertThat(suspected()).isEmpty();
+    }
+
+    @Test
+    void nodesThatStartOrRestartOnThisSideDoNotEndTheCut() {
+        List<String> lost = growTo(20).subList(0, 14);
+        lost.forEach(rig::suspected);
+        lost.subList(0, 7).forEach(rig::gone);
+        rig.join("newcomer");
+        lost.subList(7, 14).forEach(rig::gone);
+        checkLater();
+        rig.gone("a");
+        rig.join("a"); // a neighbour
+        rig.join(lost.get(0)); // a neighbour that crashed when the cut began
+        rig.move(lost.get(1));
+        rig.join(lost.get(1)); // rescheduled to this side
+        answerInTurn("a", "b", "c", "d");
+        checkLater();
+        checkLater();
+        assertThat(suspected()).containsExactlyInAnyOrderElementsOf(lost.subList(2, 14));
+    }
+
+    @Test
+    void theCutEndsTenSecondsAfterTwoMembersHaveReturnedEvenIfMostDoNot() {
+        List<String> lost = growTo(20);
+        lost.forEach(rig::suspected);
+        lost.forEach(rig::gone);
+        checkLater();
+        lost.subList(0, 2).forEach(rig::join);
+        rig.time.advance(Duration.ofSeconds(9));
+        assertThat(suspected()).hasSize(13);
+        rig.time.advance(Duration.ofSeconds(1));
         assertThat(suspected()).isEmpty();
     }
 

@@ -1,4 +1,5 @@
 package io.gossip.serf;
+import java.time.Duration;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -11,7 +12,7 @@ class LeaveCheckTest {
 
     private final LifecycleRig rig = new LifecycleRig();
     private final List<Bytes> asked = new ArrayList<>();
-    private final LeaveCheck check = new LeaveCheck(rig.members, (to, message) -> asked.add(message));
+    private final LeaveCheck check = new LeaveCheck(rig.loop, rig.clock, rig.members, (to, message) -> asked.add(message));
 
     @Test
     void memberThatIsSaidToLeaveAndStaysIsAskedWithANewerIntent() {
@@ -21,6 +22,31 @@ class LeaveCheckTest {
         assertThat(asked).isEmpty();
         check.check();
         assertThat(asked).containsExactly(new LeaveIntent(6, "n", false).encode());
+    }
+
+    @Test
+    void theQuestionIsNewerThanARefutationThatThisNodeHasMissed() {
+        rig.join("n");
+        rig.leaveIntent("n", 5);
+        rig.joinIntent("other", 20);
+        check.check();
+        check.check();
+        assertThat(asked).containsExactly(new LeaveIntent(21, "n", false).encode());
+    }
+
+    @Test
+    void onlyAMemberThatHasJustJoinedIsAskedAfterASecond() {
+        rig.lifecycle.onLeaving(check::leaves);
+        rig.join("old");
+        rig.time.advance(Duration.ofMinutes(2));
+        rig.leaveIntent("old", 4);
+        rig.leaveIntent("successor", 5);
+        rig.join("successor");
+        rig.time.advance(Duration.ofSeconds(1));
+        assertThat(asked).containsExactly(new LeaveIntent(6, "successor", false).encode());
+        rig.joinIntent("successor", 7);
+        rig.time.advance(Duration.ofSeconds(10));
+        assertThat(asked).hasSize(1);
     }
 
     @Test

@@ -1,4 +1,5 @@
 package io.gossip.serf;
+import java.util.HashMap;
 
 import io.gossip.memberlist.MemberlistConfig;
 import io.gossip.memberlist.Node;
@@ -32,6 +33,7 @@ final class LifecycleRig {
     final MemberLifecycle lifecycle;
     final CutOffCheck cutOffCheck;
     final List<String> onPurpose = new ArrayList<>();
+    private final Map<String, Integer> addresses = new HashMap<>();
     boolean staying = true;
     int refutations;
     int flaps;
@@ -71,12 +73,23 @@ final class LifecycleRig {
         time.runUntilIdle();
     }
 
+    /** Each name has an address of its own. */
+    private Node at(String name, Map<String, String> tags) {
+        return node(name, addresses.computeIfAbsent(name, added -> 1 + addresses.size()), tags);
+    }
+
+    /** The member will join at a new address. */
+    void move(String name) {
+        addresses.put(name + " before", addresses.get(name));
+        addresses.put(name, 1 + addresses.size());
+    }
+
     void join(String name) {
-        loop.run(() -> lifecycle.joined(node(name, 1, Map.of())));
+        loop.run(() -> lifecycle.joined(at(name, Map.of())));
     }
 
     void gone(String name) {
-        loop.run(() -> lifecycle.left(node(name, 1, Map.of())));
+        loop.run(() -> lifecycle.left(at(name, Map.of())));
     }
 
     void answered(String name) {
@@ -84,19 +97,19 @@ final class LifecycleRig {
     }
 
     void refused(String name) {
-        loop.run(() -> lifecycle.refused(node(name, 1, Map.of())));
+        loop.run(() -> lifecycle.refused(at(name, Map.of())));
     }
 
     void suspected(String name) {
-        loop.run(() -> lifecycle.suspected(node(name, 1, Map.of())));
+        loop.run(() -> lifecycle.suspected(at(name, Map.of())));
     }
 
     void updated(String name) {
-        loop.run(() -> lifecycle.updated(node(name, 1, Map.of("team", "red"))));
+        loop.run(() -> lifecycle.updated(at(name, Map.of("team", "red"))));
     }
 
     void reannounced(String name) {
-        loop.run(() -> lifecycle.reannounced(node(name, 1, Map.of())));
+        loop.run(() -> lifecycle.reannounced(at(name, Map.of())));
     }
 
     boolean joinIntent(String name, long ltime) {
@@ -123,7 +136,7 @@ final class LifecycleRig {
     static Node node(String name, int host, Map<String, String> tags) {
         return new Node(
                 name,
-                Address.of(Vectors.hex("0a0000" + "%02x".formatted(host)), 7946),
+                Address.of(Vectors.hex("0a00" + "%04x".formatted(host)), 7946),
                 Tags.encode(tags),
                 VERSIONS,
                 1,

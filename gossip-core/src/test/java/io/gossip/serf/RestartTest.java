@@ -1,4 +1,9 @@
 package io.gossip.serf;
+import java.time.Instant;
+import java.util.Optional;
+import java.nio.file.Files;
+import java.io.IOException;
+import static java.nio.file.StandardOpenOption.APPEND;
 
 import static io.gossip.serf.Vectors.ascii;
 import static io.gossip.serf.VirtualCluster.status;
@@ -250,6 +255,34 @@ class RestartTest {
         c = start("c", 3);
 
         cluster.await(Duration.ofMillis(100), () -> c.members().size() == 3);
+    }
+
+    @Test
+    void restartsDoNotProlongTheSearchForALostMember() throws IOException {
+        kill("b");
+        cluster.time.advance(Duration.ofMinutes(1));
+        kill("c");
+        Instant since = lostSince("c").orElseThrow();
+        cluster.time.advance(Duration.ofMinutes(10));
+        c = start("c", 3);
+        cluster.time.advance(Duration.ofMinutes(1));
+        kill("c");
+        assertThat(lostSince("c")).contains(since);
+
+        Instant longAgo = since.minus(Duration.ofHours(72));
+        Files.writeString(folder.resolve("c"), "# lost since: " + longAgo.getEpochSecond() + " b\n", APPEND);
+        c = start("c", 3);
+        cluster.time.advance(Duration.ofMinutes(1));
+        kill("c");
+        assertThat(lostSince("c")).isEmpty();
+    }
+
+    private Optional<Instant> lostSince(String owner) {
+        try (SnapshotFile file = SnapshotFile.open(folder.resolve(owner), () -> 0)) {
+            return file.snapshot().lost().stream()
+                    .findFirst()
+                    .map(member -> file.snapshot().lostSince(member).orElseThrow());
+        }
     }
 
     @Test

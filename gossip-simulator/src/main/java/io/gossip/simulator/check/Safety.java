@@ -47,7 +47,7 @@ public enum Safety {
     /** Leaving. */
     S19("a member that left is never reported as failed"),
     /** Names. */
-    S20("no node takes over the name of a member"),
+    S20("no node takes over the name of a member that answers"),
     /** Open probes. */
     S21("a node has one open probe at a time, beside those that failed calls and mass failures cause, and each ends"),
     /** Determinism. */

@@ -1,4 +1,6 @@
 package io.gossip.simulator.check;
+import java.util.List;
+import io.gossip.memberlist.Inspection.OpenProbe;
 
 import io.gossip.memberlist.Node;
 import io.gossip.simulator.SimulationListener.Kind;
@@ -22,6 +24,9 @@ final class StateRules extends Rules {
 
     /** The highest incarnation of each member that left, as far as this process knows. */
     private final Map<String, Long> left = new HashMap<>();
+
+    /** Since when this process has pinged each name out of turn, without a break. */
+    private final Map<String, Long> askedSince = new HashMap<>();
 
     StateRules(Witness witness, Checker checker) {
         super(witness, checker);
@@ -123,7 +128,7 @@ final class StateRules extends Rules {
                 && dead.from().equals(name);
     }
 
-    /** A name becomes free when its node leaves, or after it has been dead for the configured time. */
+    /** A name becomes free when its node leaves, or after it has been dead or has not answered for the configured time. */
     private void keepsItsName(Change change) {
         Belief before = change.before();
         if (before == null || before.node().address().equals(change.after().address())) {
@@ -132,7 +137,10 @@ final class StateRules extends Rules {
         long reclaim = config().admission().deadNodeReclaim().toNanos();
         boolean free = switch (before.node().state()) {
             case ALIVE, SUSPECT -> false;
-            case DEAD -> reclaim > 0 && witness.now() - before.sinceNanos() > reclaim;
+            case DEAD -> {
+                long asked = askedSince.getOrDefault(change.after().name(), witness.now());
+                yield reclaim > 0 && (witness.now() - before.sinceNanos() > reclaim || witness.now() - asked >= reclaim);
+            }
             case LEFT -> true;
         };
         if (!free) {
@@ -161,6 +169,9 @@ final class StateRules extends Rules {
 
     @Override
     void stepped(Step step) {
+        List<OpenProbe> pings = step.after().probesOutOfTurn();
+        askedSince.keySet().removeIf(name -> pings.stream().noneMatch(ping -> ping.node().equals(name)));
+        pings.forEach(ping -> askedSince.putIfAbsent(ping.node(), ping.startedAtNanos()));
         if (!step.after().leaving() && step.after().state() != NodeState.ALIVE) {
             violated(Safety.S5, "its own state is " + step.after().state());
         }

@@ -1,4 +1,5 @@
 package io.gossip.simulator.check;
+import java.util.LinkedHashMap;
 
 import io.gossip.memberlist.Inspection;
 import io.gossip.memberlist.Inspection.OpenProbe;
@@ -36,6 +37,9 @@ final class SuspicionRules extends Rules {
     private final Map<String, Set<String>> accusers = new HashMap<>();
     private final Lateness lateness = new Lateness(witness, Lateness::working);
 
+    /** Violations by the changes of this step. A member may end at once if its name goes to a successor, which S20 checks. */
+    private final Map<String, Runnable> objections = new LinkedHashMap<>();
+
     SuspicionRules(Witness witness, Checker checker) {
         super(witness, checker);
     }
@@ -70,7 +74,7 @@ final class SuspicionRules extends Rules {
         if (hasItsOwn) {
             incarnations.add(change.after().incarnation());
         } else if (!incarnations.contains(change.after().incarnation())) {
-            violated(Safety.S34, "it sees " + change + " at " + witness.now() + ", and no node has " + reason);
+            objectTo(change, Safety.S34, " at " + witness.now() + ", and no node has " + reason);
         }
     }
 
@@ -110,24 +114,40 @@ final class SuspicionRules extends Rules {
         Node after = change.after();
         Subject subject = history().subject(after.name());
         if (subject != null && subject.highestSuspicion() < after.incarnation()) {
-            violated(Safety.S12, "it sees " + change + ", and no node has suspected that");
+            objectTo(change, Safety.S12, ", and no node has suspected that");
         }
         Belief before = change.before();
         if (before == null || witness.hearsOfDeath(after.name())) {
             return;
         }
         if (before.node().state() == NodeState.ALIVE) {
-            violated(Safety.S12, "it sees " + change + ", and has received no message about that");
+            objectTo(change, Safety.S12, ", and has received no message about that");
         } else if (before.node().state() == NodeState.SUSPECT) {
             RunningSuspicion suspicion = witness.last() == null ? null : find(witness.last(), after.name());
             if (suspicion == null || witness.now() - suspicion.startedAtNanos() < suspicion.timeoutNanos()) {
-                violated(Safety.S10, "it sees " + change + " at " + witness.now() + ", during " + suspicion);
+                objectTo(change, Safety.S10, " at " + witness.now() + ", during " + suspicion);
             }
         }
     }
 
+    private void objectTo(Change change, Safety rule, String why) {
+        String seen = "it sees " + change + why;
+        objections.merge(change.after().name(), () -> violated(rule, seen), (first, second) -> () -> {
+            first.run();
+            second.run();
+        });
+    }
+
     @Override
     void stepped(Step step) {
+        if (!objections.isEmpty()) {
+            step.changes().stream()
+                    .filter(Change::isTakeOver)
+                    .forEach(change -> objections.remove(change.after().name()));
+            List<Runnable> remaining = List.copyOf(objections.values());
+            objections.clear();
+            remaining.forEach(Runnable::run);
+        }
         if (step.after().suspicions().isEmpty()) {
             begins.clear();
             accusers.clear();
