@@ -12,7 +12,7 @@ import java.util.List;
  * Which nodes may become members (protocol reference, sections 7.3 and 13).
  *
  * @param allowedNetworks networks that members may be in; empty allows all
- * @param deadNodeReclaim how long a node must have been dead before its name may be used from another address, zero or
+ * @param deadNodeReclaim how long a node must have been dead or silent before its name may be used from another address, zero or
  *     longer; zero means until it has been removed from the table
  * @param requireNodeNames whether to communicate only with addresses whose node name is known; seeds then need the form
  *     {@code name/host:port}
@@ -26,7 +26,7 @@ public record AdmissionConfig(
      * Checks the values.
      *
      * @param allowedNetworks networks that members may be in
-     * @param deadNodeReclaim how long a node must have been dead before its name may be used from another address
+     * @param deadNodeReclaim how long a node must have been dead or silent before its name may be used from another address
      * @param requireNodeNames whether to communicate only with addresses whose node name is known
      * @param maxMembers maximum number of nodes in the table
      * @throws io.gossip.runtime.ConfigurationException for the first invalid value; names the value and what is allowed

@@ -391,8 +391,8 @@ public final class MemberlistConfigBuilder {
     }
 
     /**
-     * Sets how long a node must have been dead before its name may be used from another address: one second by default,
-     * so that the node can still refute. Zero means until it has been removed from the table.
+     * Sets how long a node must have been dead, or have left the pings unanswered that a claim to its name causes, before
+     * the name may be used from another address: one second by default. Zero means until it has been removed from the table.
      *
      * @param deadNodeReclaim zero or longer
      * @return this builder
@@ -511,7 +511,8 @@ public final class MemberlistConfigBuilder {
     }
 
     /**
-     * Sets the first delay before the seeds are contacted again: 250 ms by default; doubles with every attempt.
+     * Sets the first delay before the seeds are contacted again: 250 ms by default. It doubles with every attempt. For ten
+     * maximum delays after the start or the loss of a member, it stops at 16 times this value.
      *
      * @param rejoinInitialBackoff longer than zero
      * @return this builder

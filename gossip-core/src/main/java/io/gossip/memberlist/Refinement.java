@@ -43,7 +43,8 @@ public enum Refinement {
 
     /**
      * A node is informed immediately if it repeats an accusation that has been refuted, or returns without knowing what
-     * it has to refute. A node that has just started joins members that probe it, if it does not know them.
+     * it has to refute. A node that has just started joins members that probe it, if it does not know them. Where two nodes
+     * disagree about a member or its address, the member is asked.
      */
     CORRECTION,
 
