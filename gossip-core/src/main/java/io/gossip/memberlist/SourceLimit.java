@@ -13,6 +13,8 @@ import java.util.Map;
  * are remembered. An address that floods this node is always among them, and a forgotten address starts again with a
  * full bucket.
  *
+ * <p>Idle addresses are forgotten when a new one arrives, which needs no timer: nothing else makes the table grow.
+ *
  * <p>A node normally receives about 30 packets a second. The default limit is far higher because 10,000 nodes behind
  * one NAT gateway may answer a query at once.
  */
@@ -29,6 +31,9 @@ final class SourceLimit {
 
     private static final long NANOS_PER_SECOND = 1_000_000_000L;
 
+    /** Longer than a bucket takes to fill, so that an address gains nothing by being forgotten. */
+    private static final long IDLE_NANOS = 60 * NANOS_PER_SECOND;
+
     private final EventLoop loop;
     private final long perSecond;
     private final long bucketSize;
@@ -40,6 +45,7 @@ final class SourceLimit {
             return size() > MAX_SOURCES;
         }
     };
+    private long sweptAt;
 
     /**
      * Creates a limit with full buckets.
@@ -50,6 +56,7 @@ final class SourceLimit {
         this.loop = loop;
         this.perSecond = perSecond;
         this.bucketSize = (long) perSecond * BUCKET_SECONDS;
+        this.sweptAt = loop.nanoTime();
     }
 
     /** Whether one more packet is accepted. */
@@ -73,9 +80,12 @@ final class SourceLimit {
         }
         Bucket bucket = buckets.get(source);
         if (bucket == null) {
-            bucket = new Bucket(bucketSize, loop.nanoTime());
+            long now = loop.nanoTime();
+            forgetIdle(now);
+            bucket = new Bucket(bucketSize, now);
             buckets.put(source, bucket);
         }
+        bucket.usedSinceSweep = true;
         if (bucket.tokens < cost) {
             refill(bucket);
         }
@@ -84,6 +94,14 @@ final class SourceLimit {
         }
         bucket.tokens -= cost;
         return true;
+    }
+
+    private void forgetIdle(long now) {
+        if (now - sweptAt >= IDLE_NANOS) {
+            sweptAt = now;
+            buckets.values().removeIf(bucket -> !bucket.usedSinceSweep);
+            buckets.values().forEach(bucket -> bucket.usedSinceSweep = false);
+        }
     }
 
     private void refill(Bucket bucket) {
@@ -103,6 +121,7 @@ final class SourceLimit {
     private static final class Bucket {
         private long tokens;
         private long filledAt;
+        private boolean usedSinceSweep;
 
         Bucket(long tokens, long filledAt) {
             this.tokens = tokens;

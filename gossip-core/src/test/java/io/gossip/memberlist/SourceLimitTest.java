@@ -90,6 +90,17 @@ class SourceLimitTest {
         assertThat(limit.sources()).isEqualTo(SourceLimit.MAX_SOURCES);
     }
 
+    @Test
+    void idleSourcesAreForgottenButAFlooderIsNot() {
+        passed(flooder, 5000);
+        for (int second = 0; second < 600; second++) {
+            time.advance(Duration.ofSeconds(1));
+            limit.allowsPacket(address(2 + second));
+            assertThat(passed(flooder, 1100)).isEqualTo(1000);
+            assertThat(limit.sources()).isLessThanOrEqualTo(121);
+        }
+    }
+
     private int passed(InetAddress source, int packets) {
         int passed = 0;
         for (int i = 0; i < packets; i++) {
