@@ -12,10 +12,14 @@ final class LocalHealth {
     /** How many probes an average is made of. */
     private static final double PROBES = 50;
 
+    /** After this many answered pings, refusals are believed again, however many were wrong before. */
+    private static final int LONGEST_DISTRUST = 16;
+
     private final int maxScore;
     private final MemberlistMetrics metrics;
     private volatile int score;
     private volatile double unanswered;
+    private int distrust;
 
     /** Creates the score of a healthy node; the multiplier never exceeds {@code maxMultiplier}. */
     LocalHealth(int maxMultiplier, MemberlistMetrics metrics) {
@@ -37,6 +41,19 @@ final class LocalHealth {
     void probed(boolean pingAnswered) {
         double before = unanswered;
         unanswered = before + ((pingAnswered ? 0 : 1) - before) / PROBES;
+        if (pingAnswered && distrust > 0) {
+            distrust--;
+        }
+    }
+
+    /** Called when a member has answered a probe although its host refused the connection. Outweighs that answer. */
+    void refusalWasWrong() {
+        distrust = Math.min(LONGEST_DISTRUST, distrust + 2);
+    }
+
+    /** Whether live members have refused this node lately, so that the next refusal probably comes from a firewall too. */
+    boolean distrustsRefusals() {
+        return distrust > 0;
     }
 
     /** The share of the last pings that got no answer in time, from 0 to 1; may be read from any thread. */

@@ -383,8 +383,10 @@ final class Membership {
      * proof of a failure: a process behind a firewall that rejects connections looks the same. The notice therefore
      * neither starts nor confirms a suspicion, and the member is not declared dead any earlier. It counts once for each
      * incarnation.
+     *
+     * @param forward whether other nodes are told
      */
-    private void refused(Suspect notice) {
+    private void refused(Suspect notice, boolean forward) {
         MemberEntry entry = table.get(notice.node());
         if (entry == null
                 || isSelf(entry)
@@ -403,15 +405,22 @@ final class Membership {
                 "The host of '{}' refuses connections, reported by '{}'",
                 Printable.of(entry.name),
                 Printable.of(notice.from()));
-        // Without a name, so that it does not replace other queued updates about this node.
-        broadcasts.add(null, notice, Membership::doNothing);
+        if (forward) {
+            // Without a name, so that it does not replace other queued updates about this node.
+            broadcasts.add(null, notice, Membership::doNothing);
+        }
         application.refused(entry.snapshot());
+    }
+
+    /** Applies a refusal that no helper could check, without telling other nodes. */
+    void refusedHere(Suspect notice) {
+        refused(notice, false);
     }
 
     /** Applies a suspect message (section 7.4). */
     void suspect(Suspect message) {
         if (message.refused()) {
-            refused(message);
+            refused(message, true);
         } else {
             suspect(message, message.from());
         }

@@ -119,6 +119,7 @@ final class NodeParts implements Transport.Handler {
         SecureStreams streams = new SecureStreams(
                 loop, transport, config.framing(), codec, environment.nonces(), table::memberAt, packetKeys, badInput);
         this.streamClient = new StreamClient(loop, streams, badInput, metrics);
+        Helpers helpers = new Helpers(config, loop, table);
         this.probeTools = new Probe.Tools(
                 config,
                 loop,
@@ -127,6 +128,7 @@ final class NodeParts implements Transport.Handler {
                 application,
                 health,
                 pendingAcks,
+                helpers,
                 sender,
                 shortcut,
                 streamClient,
@@ -173,7 +175,10 @@ final class NodeParts implements Transport.Handler {
                 membership,
                 pendingAcks,
                 indirectPings,
-                reachability::pinged,
+                pinger -> {
+                    reachability.pinged();
+                    helpers.pingedBy(pinger);
+                },
                 rejoiner::pingedByStranger,
                 certified ? new MissingKeys(loop, table, streamClient, config) : null,
                 packetKeys,

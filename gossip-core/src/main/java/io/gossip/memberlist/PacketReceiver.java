@@ -16,6 +16,7 @@ import io.gossip.wire.WireException;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,7 +38,7 @@ final class PacketReceiver implements PacketFraming.Sink {
     private final Membership membership;
     private final PendingAcks pendingAcks;
     private final IndirectPings indirectPings;
-    private final Runnable pinged;
+    private final Consumer<String> pinged;
     private final BiConsumer<String, InetSocketAddress> stranger;
     private final @Nullable MissingKeys missingKeys;
     private final @Nullable PacketKeys packetKeys;
@@ -62,7 +63,7 @@ final class PacketReceiver implements PacketFraming.Sink {
             Membership membership,
             PendingAcks pendingAcks,
             IndirectPings indirectPings,
-            Runnable pinged,
+            Consumer<String> pinged,
             BiConsumer<String, InetSocketAddress> stranger,
             @Nullable MissingKeys missingKeys,
             @Nullable PacketKeys packetKeys,
@@ -196,7 +197,7 @@ final class PacketReceiver implements PacketFraming.Sink {
         InetSocketAddress replyTo = table.replyAddress(source, ping.source(), ping.sourceNode());
         sender.send(new Ack(ping.sequence(), application.ackPayload()), replyTo, PacketSender.NO_LISTENER);
         corrections.pinged(ping, replyTo);
-        pinged.run();
+        pinged.accept(ping.sourceNode());
         if (!ping.node().isEmpty()
                 && !ping.sourceNode().isEmpty()
                 && table.get(ping.sourceNode()) == null

@@ -7,7 +7,6 @@ import io.gossip.runtime.Printable;
 import io.gossip.runtime.Timer;
 import io.gossip.transport.Transport;
 import io.gossip.wire.Message.Ack;
-import io.gossip.wire.Message.IndirectPing;
 import io.gossip.wire.Message.Ping;
 import io.gossip.wire.Message.Suspect;
 import io.gossip.wire.NodeState;
@@ -30,9 +29,16 @@ import org.slf4j.LoggerFactory;
  * probe interval       no ack: suspect the node
  * </pre>
  *
- * <p>If the host refuses the TCP connection, the process has ended or a firewall rejects connections. Callers learn
- * this immediately, but the probe continues: only silence until its end raises a suspicion ({@link Refinement#REFUSAL};
- * without it, the TCP ping also waits for the probe timeout).
+ * <p>If the host refuses the TCP connection, the process has ended or a firewall rejects connections. Helpers are then
+ * asked at once ({@link Inquiry}). Unless one of them reaches the target, callers learn of the refusal, but the probe
+ * continues: only silence until its end raises a suspicion ({@link Refinement#REFUSAL}; without it, the TCP ping also
+ * waits for the probe timeout).
+ *
+ * <p>A node that live members have refused lately reports a refusal only at the end of the probe. Otherwise each short
+ * pause of a target would make all callers avoid it.
+ *
+ * <p>If no helper answers, the fault may be on this side. A refusal then stays with this node, and the target is not
+ * suspected as long as members ping this node: they are alive, and probe the target themselves.
  *
  * <p>The timeouts only run once a message has really been sent, so that delays on this side do not count against the
  * target. Without {@link Refinement#CLOCK_WAITS_FOR_SENDING}, a probe that could not be sent in time fails as soon as
@@ -63,6 +69,7 @@ final class Probe implements PendingAcks.Listener, Transport.SendListener {
             Application application,
             LocalHealth health,
             PendingAcks pendingAcks,
+            Helpers helpers,
             PacketSender sender,
             Shortcut shortcut,
             StreamClient streams,
@@ -78,6 +85,7 @@ final class Probe implements PendingAcks.Listener, Transport.SendListener {
     private final long sequence;
     private final boolean urgent;
     private final Consumer<Probe> done;
+    private final Inquiry inquiry;
     private long begunAt;
     private long startedAt;
     private long askedAt;
@@ -87,6 +95,8 @@ final class Probe implements PendingAcks.Listener, Transport.SendListener {
     private boolean othersAsked;
     private boolean askedOverTcp;
     private boolean answeredOverTcp;
+    private boolean acked;
+    private boolean refused;
     private boolean unsendable;
     private @Nullable Timer timer;
     private @Nullable Timer tcpTimer;
@@ -120,6 +130,7 @@ final class Probe implements PendingAcks.Listener, Transport.SendListener {
         this.sequence = tools.pendingAcks().newNumber();
         this.urgent = urgent;
         this.done = done;
+        this.inquiry = new Inquiry(tools, target, sequence);
     }
 
     /** Limits the warnings about each node. */
@@ -182,6 +193,11 @@ final class Probe implements PendingAcks.Listener, Transport.SendListener {
         if (timer != null && !othersAsked) { // the ack may arrive before the ping is reported as sent
             tools.application().pingCompleted(target.snapshot(), loop().nanoTime() - startedAt, ack.payload());
         }
+        acked = true;
+        if (refused) {
+            tools.health().refusalWasWrong();
+        }
+        inquiry.succeeded();
         finish();
         creditHealth();
     }
@@ -213,20 +229,12 @@ final class Probe implements PendingAcks.Listener, Transport.SendListener {
     private void askOthers() {
         othersAsked = true;
         askedAt = loop().nanoTime();
-        MemberEntry self = tools.membership().self();
-        List<MemberEntry> helpers = tools.table()
-                .select(
-                        tools.config().probing().indirectChecks(),
-                        entry -> entry != self && entry != target && entry.state() == NodeState.ALIVE);
+        List<MemberEntry> helpers = inquiry.firstHelpers();
         for (MemberEntry helper : helpers) {
             boolean nack = helper.versions.protocolMax() >= Versions.NACK;
             expectedNacks += nack ? 1 : 0;
             unsentRequests++;
-            tools.sender()
-                    .send(
-                            new IndirectPing(sequence, target.address, target.name, nack, null, self.name),
-                            helper.address.socketAddress(),
-                            requests);
+            inquiry.ask(helper, nack, requests);
         }
         if (helpers.isEmpty()) {
             awaitOthers();
@@ -251,6 +259,7 @@ final class Probe implements PendingAcks.Listener, Transport.SendListener {
             return;
         }
         askOverTcp();
+        inquiry.afterSilence();
         timer = loop().schedule(leftNanos, this::timeIsOver);
     }
 
@@ -265,18 +274,41 @@ final class Probe implements PendingAcks.Listener, Transport.SendListener {
 
     private void tcpPingEnded(Pinged reply) {
         answeredOverTcp = reply == Pinged.ANSWERED;
-        if (reply == Pinged.REFUSED && !finished && tools.config().has(Refinement.REFUSAL)) {
-            accuse(true);
+        if (reply != Pinged.REFUSED || !tools.config().has(Refinement.REFUSAL)) {
+            return;
+        }
+        if (acked) {
+            tools.health().refusalWasWrong();
+        } else if (!finished && target.state() == NodeState.ALIVE) {
+            refused = true;
+            othersAsked = true;
+            inquiry.afterRefusal(this::refusalWasChecked);
         }
     }
 
+    private void refusalWasChecked() {
+        if (!tools.health().distrustsRefusals()) {
+            reportRefusal();
+        }
+    }
+
+    private void reportRefusal() {
+        if (inquiry.isUnheard()) {
+            tools.membership().refusedHere(accusation(true));
+        } else {
+            accuse(accusation(true));
+        }
+    }
+
+    private Suspect accusation(boolean ofRefusal) {
+        return new Suspect(incarnation, target.name, tools.config().name(), ofRefusal);
+    }
+
     /** An urgent probe takes no shortcut, because all callers of the member may be making one at this moment. */
-    private void accuse(boolean refused) {
+    private void accuse(Suspect accusation) {
         boolean news = target.state() == NodeState.ALIVE
                 && target.incarnation == incarnation
-                && !(refused && target.refusedIncarnation == incarnation);
-        Suspect accusation =
-                new Suspect(incarnation, target.name, tools.config().name(), refused);
+                && !(accusation.refused() && target.refusedIncarnation == incarnation);
         tools.membership().suspect(accusation);
         if (news && !urgent) {
             tools.shortcut().accused(accusation);
@@ -329,8 +361,22 @@ final class Probe implements PendingAcks.Listener, Transport.SendListener {
         log.debug("'{}' did not answer a probe", Printable.of(target.name));
         // Helpers that do not even send a nack indicate a problem of this node.
         int missing = expectedNacks > 0 ? Math.max(0, expectedNacks - nacks) : 1;
-        accuse(false);
+        if (refused) {
+            reportRefusal(); // in case it was distrusted, or the helpers were slow
+        }
+        if (!isMute()) {
+            accuse(accusation(false));
+        }
         tools.health().adjust(missing);
+    }
+
+    /**
+     * Whether this node hears members, but none hears it. Pings may be two intervals apart. Those from before the probe
+     * count only after a refusal: after silence, they would delay a node that has just been cut off.
+     */
+    private boolean isMute() {
+        long lookBackNanos = refused ? tools.config().probing().interval().toNanos() : 0;
+        return nacks == 0 && inquiry.isUnheard() && tools.helpers().pingedSince(begunAt - lookBackNanos);
     }
 
     /** An ack is a sign of good health, unless this node could not even send the ping (section 9.4). */
@@ -350,6 +396,7 @@ final class Probe implements PendingAcks.Listener, Transport.SendListener {
     private void conclude() {
         finished = true;
         tools.pendingAcks().remove(sequence);
+        inquiry.end();
         if (timer != null) {
             timer.cancel();
         }

@@ -36,8 +36,9 @@ public enum Refinement {
 
     /**
      * A probe that is not answered is soon repeated over TCP, because the host of a process that has ended refuses the
-     * connection immediately. Callers then avoid the member. If disabled, TCP is only used after the probe timeout, and
-     * a refused connection counts as no answer.
+     * connection immediately. Callers then avoid the member, unless a helper reaches it. Helpers confirm their
+     * requests, so that a node behind a firewall finds some that it reaches. If disabled, TCP is only used after the
+     * probe timeout, a refused connection counts as no answer, and helpers are chosen at random.
      */
     REFUSAL,
 

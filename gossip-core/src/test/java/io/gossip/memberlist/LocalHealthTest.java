@@ -60,4 +60,18 @@ class LocalHealthTest {
         health.adjust(1);
         assertThat(metrics.healthScores).containsExactly(2, 1, 7);
     }
+
+    @Test
+    void refusalsAreBelievedAgainAfterSixteenAnsweredPings() {
+        LocalHealth walledIn = new LocalHealth(8, MemberlistMetrics.NONE);
+        for (int i = 0; i < 100; i++) {
+            walledIn.refusalWasWrong();
+        }
+        for (int i = 0; i < 16; i++) {
+            walledIn.probed(false);
+            assertThat(walledIn.distrustsRefusals()).isTrue();
+            walledIn.probed(true);
+        }
+        assertThat(walledIn.distrustsRefusals()).isFalse();
+    }
 }

@@ -246,13 +246,85 @@ class ProbeTest {
         }
 
         @Test
-        void tellsOthersBeforeTheProbeTimeout() {
+        void tellsOthersOnceAHelperHasHadTimeToReachTheTarget() {
+            c.answersPings(); // and nothing else in time, like Go nodes
             refuse();
-            rig.advanceMillis(49);
+            rig.advanceMillis(50);
+            assertThat(c.heard(IndirectPing.class)).hasSize(1);
+            rig.advanceMillis(24);
             assertThat(rig.application.takeEvents()).isEmpty();
             rig.advanceMillis(2);
             assertThat(rig.application.takeEvents()).containsExactly("refused b");
             assertThat(c.heard(Suspect.class)).containsExactly(new Suspect(1, "b", "a", true));
+        }
+
+        @Test
+        void tellsNobodyIfAHelperReachesTheTarget() {
+            c.answersPings().answersHelpRequestsWithAck();
+            refuse();
+            rig.advanceMillis(5000);
+            assertThat(rig.application.takeEvents()).isEmpty();
+            assertThat(c.heard(Suspect.class)).isEmpty();
+            assertThat(rig.pendingAcks.size()).isZero();
+            assertThat(rig.loop.waitingTimers()).isZero();
+        }
+
+        @Test
+        void givesADistantHelperMoreTime() {
+            c.answersPings();
+            rig.net.setLatency(Duration.ofMillis(20));
+            refuse();
+            rig.advanceMillis(50 + 40 + 40 + 25 + 80 - 1);
+            assertThat(rig.application.takeEvents()).isEmpty();
+            rig.advanceMillis(2);
+            assertThat(rig.application.takeEvents()).containsExactly("refused b");
+        }
+
+        @Test
+        void countsAtOnceIfThereIsNoHelper() {
+            rig.membership.dead(Say.left("c", 1));
+            refuse();
+            rig.advanceMillis(50);
+            assertThat(rig.application.takeEvents()).containsExactly("refused b");
+        }
+
+        @Test
+        void staysWithThisNodeIfNoHelperAnswers() {
+            refuse();
+            rig.advanceMillis(100);
+            assertThat(rig.application.takeEvents()).containsExactly("refused b");
+            rig.advanceMillis(899);
+            assertThat(c.heard(Suspect.class)).isEmpty();
+        }
+
+        @Test
+        void raisesNoSuspicionIfMembersPingThisNodeButNoHelperAnswers() {
+            refuse();
+            c.tells(new Ping(1, "a", null, "c"));
+            rig.advanceMillis(5000);
+            assertThat(rig.state("b")).isEqualTo(NodeState.ALIVE);
+            assertThat(c.heard(Suspect.class)).isEmpty();
+        }
+
+        @Test
+        void raisesASuspicionAlthoughAStrangerPingsThisNode() {
+            refuse();
+            rig.stranger("x").tells(new Ping(1, "", null, "x"));
+            rig.advanceMillis(1000);
+            assertThat(rig.state("b")).isEqualTo(NodeState.SUSPECT);
+        }
+
+        @Test
+        void waitsForTheEndOfTheProbeAfterARefusalThatWasWrong() {
+            c.answersPings();
+            refuse();
+            rig.advanceMillis(60);
+            c.tells(new Ack(c.heard(IndirectPing.class).get(0).sequence(), Bytes.EMPTY));
+            probe();
+            rig.advanceMillis(999);
+            assertThat(rig.application.takeEvents()).isEmpty();
+            rig.advanceMillis(1);
+            assertThat(rig.application.takeEvents()).containsExactly("refused b");
         }
 
         @Test
@@ -276,10 +348,11 @@ class ProbeTest {
 
         @Test
         void needNotWaitIfItIsUrgent() {
+            c.answersPings();
             b.transport.close(() -> {});
             rig.advanceMillis(1);
             new Probe(rig.probeTools, rig.entry("b"), Duration.ofSeconds(1).toNanos(), true, over -> {}).start();
-            rig.time.runUntilIdle();
+            rig.advanceMillis(25);
             assertThat(rig.application.takeEvents()).contains("refused b");
         }
 
@@ -321,6 +394,38 @@ class ProbeTest {
                     .allSatisfy(
                             peer -> assertThat(peer.heard(IndirectPing.class)).isEmpty());
             assertThat(b.heard(IndirectPing.class)).isEmpty();
+        }
+
+        @Test
+        void asksMoreMembersIfNoneOfThemAnswers() {
+            List<Peer> all = rig.peers("cdefghijklmnopqrstuvwxyz".split("", 24));
+            probe();
+            rig.advanceMillis(999);
+            assertThat(all.stream().flatMap(peer -> peer.heard(IndirectPing.class).stream()))
+                    .hasSize(3 + 6 + 12);
+        }
+
+        @Test
+        void asksNoMoreMembersIfOneOfThemAnswers() {
+            List<Peer> all = rig.peers("c", "d", "e", "f", "g");
+            all.subList(0, 3).forEach(Peer::answersPings);
+            probe();
+            rig.advanceMillis(999);
+            assertThat(all.stream().flatMap(peer -> peer.heard(IndirectPing.class).stream()))
+                    .hasSize(3);
+        }
+
+        @Test
+        void beginsWithTheOneThatHelpedLast() {
+            rig.peers("d", "e", "f", "g", "h", "i", "j", "k", "l", "m");
+            rig.peer("c").answersPings().answersHelpRequestsWithAck();
+            probe();
+            rig.advanceMillis(999);
+            for (int probes = 2; probes < 10; probes++) {
+                probe();
+                rig.advanceMillis(500);
+                assertThat(ended).isEqualTo(probes);
+            }
         }
 
         @Test

@@ -20,6 +20,7 @@ class ShortcutTest {
     @Test
     void whatAProbeFindsReachesEveryLiveMember() {
         List<Peer> peers = peers(20);
+        peers.forEach(Peer::answersPings);
         rig.membership.alive(Say.alive("z", 1)); // its host refuses connections
         rig.forget();
         probe("z", false);

@@ -38,7 +38,7 @@ class RejectingFirewallTest {
         }
         simulation.advance(Duration.ofMinutes(5));
 
-        assertThat(refused).isNotEmpty();
+        assertThat(refused).isEmpty();
         assertThat(gone).isEmpty();
     }
 }

@@ -19,6 +19,9 @@ final class ProbeRules extends Rules {
 
     private static final long ROUNDING = 1_000_000;
 
+    /** A probe pings its helpers: in three doubling rounds after its timeout, and in five after a refusal. */
+    private static final int HELPERS_PER_CHECK = 7 + 31;
+
     private final Lateness probes = new Lateness(witness, Lateness::sending);
     private final Lateness pings = new Lateness(witness, Lateness::working);
     private final Lateness nextProbe = new Lateness(witness, Lateness::working);
@@ -105,7 +108,8 @@ final class ProbeRules extends Rules {
     private void endsProbes(Inspection now) {
         List<OpenProbe> open = now.probes();
         int waiting = now.indirectPings() + open.size() + (now.inDoubt() ? 1 : 0);
-        if (now.pendingAnswers() != waiting) {
+        int helpers = open.size() * HELPERS_PER_CHECK * config().probing().indirectChecks();
+        if (now.pendingAnswers() < waiting || now.pendingAnswers() > waiting + helpers) {
             violated(Safety.S21, "it waits for " + now.pendingAnswers() + " answers instead of " + waiting);
         }
         if (now.probesOutOfTurn().size() > 1 && probesAMemberTwice(now.probesOutOfTurn())) {
