@@ -136,7 +136,7 @@ final class NodeParts implements Transport.Handler {
                 warnings,
                 metrics);
         this.failureDetector = new FailureDetector(probeTools, environment.random());
-        this.watches = new Watches(probeTools, failureDetector, streams, badInput);
+        this.watches = new Watches(probeTools, failureDetector, streams, badInput, environment.random());
         application.onChange(watches::changed);
         this.antiEntropy = new AntiEntropy(
                 config, loop, table, membership, application, streamClient, metrics, environment.random(), warnings);

@@ -7,6 +7,7 @@ import io.gossip.wire.Message.Ack;
 import io.gossip.wire.Message.Ping;
 import java.time.Duration;
 import java.util.List;
+import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,11 +20,16 @@ import org.jspecify.annotations.Nullable;
  * <ul>
  *   <li>is refused,
  *   <li>has not connected after a short wait, since Windows reports a refusal only after 2 s, or
- *   <li>is closed, as by a proxy in front of a dead process. This only counts after the same wait: a live member that
- *       has no room for the connection closes it too, but answers the ping.
+ *   <li>is closed, as by a proxy in front of a dead process. A live member that has no room for the connection
+ *       closes it too, and may have lost the ping in the same rush. So it is pinged again, and the wait begins anew.
+ *       A proxy closes promptly and a busy member late, so the wait grows with that delay.
  * </ul>
  *
  * <p>A connection that is accepted and stays silent shows nothing, because the process may be paused.
+ *
+ * <p>When a proxy restarts, all callers of a member doubt it at once, and their TLS handshakes would keep it from
+ * answering for seconds. So in a large cluster the first new connection is only a {@linkplain WatchStream#knock knock},
+ * and the callers spread all further ones over time.
  */
 final class Watch implements WatchStream.Listener {
 
@@ -44,6 +50,12 @@ final class Watch implements WatchStream.Listener {
      */
     private static final int SILENT = 4;
 
+    /** A member copes with this many callers that connect at once. */
+    private static final int FEW_CALLERS = 50;
+
+    /** The time that a member gets for each further caller: a few TLS handshakes. */
+    private static final long NANOS_PER_CALLER = Duration.ofMillis(5).toNanos();
+
     private static final Timer NO_TIMER = () -> {};
 
     /**
@@ -56,7 +68,8 @@ final class Watch implements WatchStream.Listener {
             FailureDetector detector,
             SecureStreams streams,
             BadInput badInput,
-            GoneMembers gone) {}
+            GoneMembers gone,
+            RandomGenerator random) {}
 
     private final Tools tools;
     private final Probe.Tools node;
@@ -96,7 +109,12 @@ final class Watch implements WatchStream.Listener {
 
     /** Opens a connection, as soon as the rate allows it. */
     void connect() {
+        connect(false);
+    }
+
+    private void connect(boolean knock) {
         nextAttempt.cancel();
+        closeStream();
         long now = loop.nanoTime();
         long debtNanos = Math.max(0, paidOffAt - now);
         long waitNanos = debtNanos - (BURST - 1) * PAUSE_NANOS;
@@ -106,7 +124,12 @@ final class Watch implements WatchStream.Listener {
         }
         paidOffAt = now + debtNanos + PAUSE_NANOS;
         stream = new WatchStream(tools, member.name, this);
-        stream.open(address.socketAddress());
+        if (knock) {
+            stream.knock(address.socketAddress());
+            connectAfter(2 * doubt.patienceNanos());
+        } else {
+            stream.open(address.socketAddress());
+        }
         doubt.connecting();
     }
 
@@ -125,10 +148,7 @@ final class Watch implements WatchStream.Listener {
         open = false;
         nextAttempt.cancel();
         doubt.end();
-        if (stream != null) {
-            stream.close();
-            stream = null;
-        }
+        closeStream();
     }
 
     @Override
@@ -149,22 +169,47 @@ final class Watch implements WatchStream.Listener {
     public void ended(boolean refused) {
         if (open) {
             open = false;
-            stream = null;
             doubt.raise();
-            connect();
-        } else if (!refused && doubt.mayTryAgain()) {
-            stream = null;
-            connect();
+            connectInDoubt();
+            return;
+        }
+        doubt.attemptFailed(refused);
+        if (!refused && doubt.mayTryAgain()) {
+            connectInDoubt();
         } else {
-            doubt.attemptFailed(refused);
             connectLater();
         }
     }
 
+    private void connectInDoubt() {
+        connect(spreadNanos() > 0 && tools.streams().usesTls(address.socketAddress()));
+    }
+
     private void connectLater() {
         stream = null;
-        nextAttempt = loop.schedule(pauseNanos, this::connect);
+        connectAfter(pauseNanos);
         pauseNanos = Math.min(2 * pauseNanos, LONGEST_PAUSE_NANOS);
+    }
+
+    /** Adds a random delay, because the other callers may be doing the same. */
+    private void connectAfter(long nanos) {
+        long spreadNanos = spreadNanos();
+        nextAttempt.cancel();
+        nextAttempt =
+                loop.schedule(nanos + (spreadNanos > 0 ? tools.random().nextLong(spreadNanos) : 0), this::connect);
+    }
+
+    /** Any member may be a caller. */
+    private long spreadNanos() {
+        int callers = Math.min(node.table().memberCount(), HeldStreams.MAX_STREAMS);
+        return Math.max(0, callers - FEW_CALLERS) * NANOS_PER_CALLER;
+    }
+
+    private void closeStream() {
+        if (stream != null) {
+            stream.close();
+            stream = null;
+        }
     }
 
     /**
@@ -182,13 +227,11 @@ final class Watch implements WatchStream.Listener {
         private long betweenPingsNanos;
         private Timer nextPing = NO_TIMER;
         private @Nullable Timer patience;
-        private boolean overdue;
         private boolean triedAgain;
 
         void raise() {
             triedAgain = false;
             raised = true;
-            overdue = false;
             since = loop.nanoTime();
             sequence = node.pendingAcks().newNumber();
             betweenPingsNanos = patienceNanos();
@@ -213,14 +256,19 @@ final class Watch implements WatchStream.Listener {
 
         /** Once: a dying process closes its sockets one after another, so the first new connection may be accepted. */
         boolean mayTryAgain() {
-            boolean may = raised && !overdue && !triedAgain;
+            boolean may = raised && !triedAgain;
             triedAgain = true;
             return may;
         }
 
         void attemptFailed(boolean refused) {
-            if (raised && (refused || overdue)) {
+            if (raised && refused) {
                 tools.gone().add(member.name);
+            } else if (raised) {
+                ping();
+                stopWaiting();
+                long lateNanos = Math.max(0, loop.nanoTime() - since - patienceNanos());
+                patience = loop.schedule(patienceNanos() + Math.min(2 * lateNanos, PAUSE_NANOS), lastLookTask);
             }
         }
 
@@ -237,6 +285,10 @@ final class Watch implements WatchStream.Listener {
             tools.gone().remove(member.name);
             node.pendingAcks().remove(sequence);
             nextPing.cancel();
+            stopWaiting();
+        }
+
+        private void stopWaiting() {
             if (patience != null) {
                 patience.cancel();
                 patience = null;
@@ -253,7 +305,6 @@ final class Watch implements WatchStream.Listener {
         }
 
         private void patienceEnded() {
-            overdue = true;
             if (stream == null || !stream.isConnected()) {
                 tools.gone().add(member.name);
             }
@@ -275,8 +326,9 @@ final class Watch implements WatchStream.Listener {
 
         private void answered() {
             end();
-            if (stream == null) {
-                connect();
+            if (stream == null || stream.isKnock()) {
+                closeStream();
+                connectAfter(0);
             }
         }
     }

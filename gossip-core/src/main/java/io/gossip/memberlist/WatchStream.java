@@ -54,6 +54,7 @@ final class WatchStream implements ConnectionHandler, ConnectListener {
     private @Nullable StreamReader reader;
     private long begunAt;
     private long connectNanos = -1;
+    private boolean knock;
     private boolean held;
     private boolean closed;
 
@@ -73,6 +74,16 @@ final class WatchStream implements ConnectionHandler, ConnectListener {
         begunAt = loop.nanoTime();
         tools.streams().connectOverTcp(to, tools.streams().usesTls(to), timeoutNanos, this);
         begunAt = loop.nanoTime(); // creating the socket is no part of the round trip
+    }
+
+    /** Only connects, without TLS and without a request, which costs the member next to nothing. */
+    void knock(InetSocketAddress to) {
+        knock = true;
+        tools.streams().connectOverTcp(to, false, timeoutNanos, this);
+    }
+
+    boolean isKnock() {
+        return knock;
     }
 
     boolean isConnected() {
@@ -108,6 +119,9 @@ final class WatchStream implements ConnectionHandler, ConnectListener {
         }
         connected();
         connection = opened;
+        if (knock) {
+            return;
+        }
         StreamFraming framing = tools.streams().framing(opened);
         reader = framing.responseReader();
         ByteBuffer bytes = framing.sealRequest(request);

@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -46,10 +47,15 @@ final class Watches implements ProcessWatch {
     private @Nullable Timer heartbeat;
     private volatile boolean stopped;
 
-    Watches(Probe.Tools node, FailureDetector detector, SecureStreams streams, BadInput badInput) {
+    Watches(
+            Probe.Tools node,
+            FailureDetector detector,
+            SecureStreams streams,
+            BadInput badInput,
+            RandomGenerator random) {
         this.node = node;
         this.loop = node.loop();
-        this.tools = new Watch.Tools(node, detector, streams, badInput, gone);
+        this.tools = new Watch.Tools(node, detector, streams, badInput, gone, random);
     }
 
     @Override
