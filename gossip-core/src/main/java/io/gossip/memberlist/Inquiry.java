@@ -13,8 +13,8 @@ import java.util.Set;
 /**
  * The requests of one {@link Probe} to its helpers (protocol reference, section 8.8).
  *
- * <p>A missing ack says something about the target only if a helper has received the request. So each request shares
- * its packet with a ping for the helper, which every implementation answers at once; a nack takes half a second. A
+ * <p>A missing ack says something about the target only if this node reaches a helper. So each request comes
+ * with a ping for the helper, which every implementation answers at once; a nack takes half a second. A
  * helper that has answered is a <em>witness</em>. While witnesses are missing, each round asks twice as many members.
  */
 final class Inquiry {
@@ -65,10 +65,7 @@ final class Inquiry {
             asked.add(helper);
             pings.add(ping.sequence());
             tools.pendingAcks().register(ping.sequence(), ack -> answered(helper, askedAt));
-            if (tools.sender().sendAlone(List.of(ping, request), to, helper.versions, listener)) {
-                return;
-            }
-            tools.sender().send(ping, to, PacketSender.NO_LISTENER); // the names are too long for one packet
+            tools.sender().send(ping, to, PacketSender.NO_LISTENER);
         }
         tools.sender().send(request, to, listener);
     }
