@@ -134,7 +134,7 @@ final class Inquiry {
             // The target may be farther from the helper than this node is, and slower.
             long roundTripNanos = tools.loop().nanoTime() - askedAt;
             next.cancel();
-            next = tools.loop().schedule(lateNanos / 2 + 2 * roundTripNanos, searchEnded);
+            next = tools.loop().schedule(lateNanos / 5 + 2 * roundTripNanos, searchEnded);
         }
     }
 }

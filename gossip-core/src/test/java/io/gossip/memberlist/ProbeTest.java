@@ -251,7 +251,7 @@ class ProbeTest {
             refuse();
             rig.advanceMillis(50);
             assertThat(c.heard(IndirectPing.class)).hasSize(1);
-            rig.advanceMillis(24);
+            rig.advanceMillis(9);
             assertThat(rig.application.takeEvents()).isEmpty();
             rig.advanceMillis(2);
             assertThat(rig.application.takeEvents()).containsExactly("refused b");
@@ -274,7 +274,7 @@ class ProbeTest {
             c.answersPings();
             rig.net.setLatency(Duration.ofMillis(20));
             refuse();
-            rig.advanceMillis(50 + 40 + 40 + 25 + 80 - 1);
+            rig.advanceMillis(50 + 40 + 40 + 10 + 80 - 1);
             assertThat(rig.application.takeEvents()).isEmpty();
             rig.advanceMillis(2);
             assertThat(rig.application.takeEvents()).containsExactly("refused b");
@@ -318,7 +318,7 @@ class ProbeTest {
         void waitsForTheEndOfTheProbeAfterARefusalThatWasWrong() {
             c.answersPings();
             refuse();
-            rig.advanceMillis(60);
+            rig.advanceMillis(55);
             c.tells(new Ack(c.heard(IndirectPing.class).get(0).sequence(), Bytes.EMPTY));
             probe();
             rig.advanceMillis(999);
@@ -352,7 +352,7 @@ class ProbeTest {
             b.transport.close(() -> {});
             rig.advanceMillis(1);
             new Probe(rig.probeTools, rig.entry("b"), Duration.ofSeconds(1).toNanos(), true, over -> {}).start();
-            rig.advanceMillis(25);
+            rig.advanceMillis(10);
             assertThat(rig.application.takeEvents()).contains("refused b");
         }
 
