@@ -1,4 +1,5 @@
 package io.gossip.memberlist;
+import io.gossip.runtime.LogLimiter;
 
 import io.gossip.memberlist.Inspection.OpenProbe;
 import io.gossip.memberlist.StreamClient.Pinged;
@@ -42,6 +43,7 @@ final class RollCall {
     private final PendingAcks pendingAcks;
     private final PacketSender sender;
     private final Supplier<StreamClient> streams;
+    private final LogLimiter limiter;
     private final Map<Callee, Call> calls = new HashMap<>();
     private final Set<Call> open = new LinkedHashSet<>();
     private final Queue<Call> waiting = new ArrayDeque<>();
@@ -60,6 +62,7 @@ final class RollCall {
         this.pendingAcks = pendingAcks;
         this.sender = sender;
         this.streams = streams;
+        this.limiter = Probe.newLimiter(loop);
     }
 
     /**
@@ -146,7 +149,7 @@ final class RollCall {
             for (MemberEntry helper : table.select(probing.indirectChecks(), this::mayHelp)) {
                 sender.send(request, helper.address.socketAddress(), PacketSender.NO_LISTENER);
             }
-            if (probing.tcpFallback()) {
+            if (Probe.mayPingOverTcp(callee.name, probing, limiter)) {
                 streams.get().pingOverTcp(callee.address.socketAddress(), question(), waitNanos, reply -> {
                     if (reply == Pinged.ANSWERED) {
                         end(true);

@@ -1,7 +1,7 @@
 package io.gossip.serf;
+import java.util.function.Supplier;
 import java.time.Instant;
 import java.util.Map;
-import io.gossip.memberlist.MemberlistNode;
 
 import io.gossip.memberlist.SeedAddress;
 import io.gossip.runtime.NamedList;
@@ -51,15 +51,16 @@ final class Recorder {
     /**
      * Records the members; must be called each time they have been published.
      *
-     * @param node knows the members that it looks for
+     * @param lost returns the members that this node looks for
+     * @param lostSince returns when they were lost
      * @param memberTime time of the last message about members
      * @param eventTime user events up to this time are older than this node's membership
      */
-    void published(Members members, MemberlistNode node, long memberTime, long eventTime) {
+    void published(Members members, Supplier<List<SeedAddress>> lost, Supplier<Map<String, Instant>> lostSince, long memberTime, long eventTime) {
         SnapshotFile to = file;
         if (to != null) {
-            List<SeedAddress> missing = node.lostMembers();
-            Map<String, Instant> since = node.lostSince();
+            List<SeedAddress> missing = lost.get();
+            Map<String, Instant> since = lostSince.get();
             outbox.run(() -> {
                 write(to, members.view());
                 to.lost(missing, since);

@@ -16,7 +16,7 @@ class RejectingFirewallTest {
 
     @ParameterizedTest
     @ValueSource(ints = {3, 10, 30})
-    void aMemberIsSuspectedButNeverDeclaredDeadWhileOthersReachIt(int nodes) {
+    void aMemberIsNeitherAvoidedNorDeclaredDeadWhileOthersReachIt(int nodes) {
         Simulation simulation = Simulation.fast(new Chance(nodes), MemberlistConfig::lan);
         simulation.formed(nodes);
         simulation.advance(Duration.ofSeconds(5));
@@ -38,7 +38,7 @@ class RejectingFirewallTest {
         }
         simulation.advance(Duration.ofMinutes(5));
 
-        assertThat(refused).isNotEmpty();
+        assertThat(refused).isEmpty();
         assertThat(gone).isEmpty();
     }
 }
