@@ -96,7 +96,7 @@ final class NodeParts implements Transport.Handler {
         this.ownMeta = new OwnMeta(config, address, application, sender, proofs);
         this.pendingAcks = new PendingAcks(environment.nonces());
         Shortcut shortcut = new Shortcut(config, loop, table, sender, this::keyIsNew);
-        this.rollCall = new RollCall(config, loop, table, pendingAcks, sender, this::streamClient);
+        this.rollCall = new RollCall(config, loop, table, pendingAcks, sender, this::streamClient, this::keyIsNew);
         this.hearsay = new Hearsay(config, loop, table, rollCall);
         this.absence = new Absence(config, loop, table, rollCall, membershipNews, this::exchange);
         this.membership = new Membership(

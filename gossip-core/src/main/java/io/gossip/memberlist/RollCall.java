@@ -1,4 +1,6 @@
 package io.gossip.memberlist;
+import java.net.InetSocketAddress;
+import java.util.function.BooleanSupplier;
 import io.gossip.runtime.LogLimiter;
 
 import io.gossip.memberlist.Inspection.OpenProbe;
@@ -26,11 +28,17 @@ import org.jspecify.annotations.Nullable;
  * Asks whether a node with a certain name runs at a certain address, to settle what two nodes disagree about. A call takes the same ways
  * as a {@link Probe}: a ping, and after the probe timeout helpers and TCP. Unlike a probe, it works for nodes that are not members, and has
  * no consequences of its own.
+ *
+ * <p>When two clusters with certificates merge, their nodes cannot read each other's packets yet. They are then asked over streams, which
+ * also carry the keys.
  */
 final class RollCall {
 
     /** The acks of this many calls fit into a small receive buffer. */
     static final int MAX_OPEN = 128;
+
+    /** Each stream may cost a TLS handshake. */
+    private static final int MAX_OPEN_WITH_NEW_KEY = 8;
 
     /** Further calls count as unanswered. */
     static final int MAX_WAITING = 10_000;
@@ -43,6 +51,7 @@ final class RollCall {
     private final PendingAcks pendingAcks;
     private final PacketSender sender;
     private final Supplier<StreamClient> streams;
+    private final BooleanSupplier keyIsNew;
     private final LogLimiter limiter;
     private final Map<Callee, Call> calls = new HashMap<>();
     private final Set<Call> open = new LinkedHashSet<>();
@@ -55,13 +64,15 @@ final class RollCall {
             MemberTable table,
             PendingAcks pendingAcks,
             PacketSender sender,
-            Supplier<StreamClient> streams) {
+            Supplier<StreamClient> streams,
+ BooleanSupplier keyIsNew) {
         this.config = config;
         this.loop = loop;
         this.table = table;
         this.pendingAcks = pendingAcks;
         this.sender = sender;
         this.streams = streams;
+        this.keyIsNew = keyIsNew;
         this.limiter = Probe.newLimiter(loop);
     }
 
@@ -108,7 +119,8 @@ final class RollCall {
     }
 
     private void startWaiting() {
-        while (open.size() < MAX_OPEN && !waiting.isEmpty()) {
+        int most = keyIsNew.getAsBoolean() ? MAX_OPEN_WITH_NEW_KEY : MAX_OPEN;
+ while (open.size() < most && !waiting.isEmpty()) {
             waiting.remove().start();
         }
     }
@@ -134,10 +146,16 @@ final class RollCall {
         }
 
         void ping() {
+            InetSocketAddress to = callee.address.socketAddress();
+            if (keyIsNew.getAsBoolean() && table.memberAt(to) == null) {
+                await(4 * config.probing().timeout().toNanos(), () -> end(false));
+                streams.get().ping(to, question(), waitNanos, this::streamEnded);
+                return;
+            }
             await(config.probing().timeout().toNanos(), this::askOthers);
             sender.sendAlone(
                     List.of(question()),
-                    callee.address.socketAddress(),
+                    to,
                     MemberlistNode.VERSIONS_UNKNOWN,
                     PacketSender.NO_LISTENER);
         }
@@ -150,11 +168,13 @@ final class RollCall {
                 sender.send(request, helper.address.socketAddress(), PacketSender.NO_LISTENER);
             }
             if (Probe.mayPingOverTcp(callee.name, probing, limiter)) {
-                streams.get().pingOverTcp(callee.address.socketAddress(), question(), waitNanos, reply -> {
-                    if (reply == Pinged.ANSWERED) {
-                        end(true);
-                    }
-                });
+                streams.get().pingOverTcp(callee.address.socketAddress(), question(), waitNanos, this::streamEnded);
+            }
+        }
+
+        private void streamEnded(Pinged reply) {
+            if (reply == Pinged.ANSWERED) {
+                end(true);
             }
         }
 
