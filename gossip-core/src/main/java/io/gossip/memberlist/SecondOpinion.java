@@ -14,8 +14,8 @@ import java.util.List;
  *
  * <p>The node that raised the suspicion asks the suspect itself, which may have been cut off for a moment and not know
  * that it is accused. All others ask a random member: otherwise they would all contact an overloaded member at the same
- * time. Those that doubt their own health ask the suspect as well: a partition may just have ended, and no member on
- * their side knows better.
+ * time. Those that doubt their own health, or suspect several members, ask the suspect as well: a partition may just
+ * have ended, and no member on their side knows better.
  *
  * <p>The question is asked one probe timeout before the suspicion ends. A push/pull would answer it too, but would cost
  * a cluster of 1,000 members 80 MB for each death.
@@ -62,7 +62,7 @@ final class SecondOpinion {
                 ? List.of()
                 : table.select(1, entry -> entry != self && entry != suspect && entry.state() == NodeState.ALIVE);
         others.forEach(other -> send(other, suspect, accuser));
-        if (others.isEmpty() || health.score() > 0) {
+        if (others.isEmpty() || health.score() > 0 || table.count(NodeState.SUSPECT) > 1) {
             send(suspect, suspect, accuser);
         }
     }

@@ -56,6 +56,16 @@ class SecondOpinionTest {
     }
 
     @Test
+    void aNodeThatSuspectsSeveralMembersAsksTheSuspectsAsWell() {
+        rig.peers("c", "e");
+        rig.membership.suspect(suspect("b", 1, "d"));
+        rig.membership.suspect(suspect("e", 1, "d"));
+        rig.forget();
+        rig.advanceMillis(3500);
+        assertThat(b.heard(Suspect.class)).containsExactly(new Suspect(1, "b", "d"));
+    }
+
+    @Test
     void aNodeThatDoubtsItsHealthAsksTheSuspectAsWell() {
         Peer c = rig.peer("c");
         rig.health.adjust(1);
