@@ -127,7 +127,7 @@ final class Claims {
         return true;
     }
 
-    /** Sends a message to the node that has claimed a name. */
+    /** Sends a message to the node of an announcement. */
     void tell(Alive claim, Message message) {
         sender.sendAlone(List.of(message), claim.address().socketAddress(), claim.versions(), PacketSender.NO_LISTENER);
     }

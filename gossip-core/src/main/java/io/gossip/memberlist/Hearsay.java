@@ -1,4 +1,5 @@
 package io.gossip.memberlist;
+import io.gossip.wire.NodeState;
 
 import io.gossip.runtime.EventLoop;
 import io.gossip.wire.Address;
@@ -77,12 +78,14 @@ final class Hearsay {
      * @param silent receives those that do not answer, unless they have announced themselves in the meantime
      */
     void askMissing(List<PushPullNode> state, Consumer<MemberEntry> silent) {
-        Set<String> listed = new HashSet<>(List.of(config.name()));
+        Set<String> listed = new HashSet<>();
         state.stream().filter(node -> node.state().isMember()).forEach(node -> listed.add(node.name()));
-        long newNanos = NEW_FOR_INTERVALS * config.probing().interval().toNanos();
+        long intervalNanos = config.probing().interval().toNanos();
+        // If the other node has forgotten this one too, the clock may have stood still, and what seems new is old.
+        long newNanos = listed.add(config.name()) ? 0 : NEW_FOR_INTERVALS * intervalNanos;
         for (MemberEntry member : table.entries()) {
-            boolean isNew = loop.nanoTime() - member.answeredProbeBegunAt < newNanos;
-            if (newNanos > 0 && !member.isGone() && !isNew && !listed.contains(member.name) && !rollCall.isFull()) {
+            boolean isNew = member.state() == NodeState.ALIVE && member.nanosInState(loop.nanoTime()) < newNanos;
+            if (intervalNanos > 0 && !member.isGone() && !isNew && !listed.contains(member.name) && !rollCall.isFull()) {
                 ask(member, silent);
             }
         }

@@ -636,6 +636,7 @@ final class Membership {
 
         private void apply(Alive alive) {
             if (checked) {
+                askIfAmbiguous(alive);
                 openParts++;
                 hearsay.check(alive, Membership.this::accept, this::partEnded);
             } else {
@@ -648,6 +649,19 @@ final class Membership {
                 ended = true;
                 done.run();
             }
+        }
+    }
+
+    /** A node that restarts may use an incarnation a second time. It refutes the announcement of its earlier run when it sees it. */
+    private void askIfAmbiguous(Alive theirs) {
+        MemberEntry ours = table.get(theirs.node());
+        if (ours != null
+                && !isSelf(ours)
+                && !ours.isGone()
+                && ours.incarnation == theirs.incarnation()
+                && ours.address.equals(theirs.address())
+                && !(ours.meta.equals(theirs.meta()) && ours.versions.equals(theirs.versions()))) {
+            claims.tell(theirs, proofs.forGossip(ours.announcement()));
         }
     }
 

@@ -1,4 +1,5 @@
 package io.gossip.memberlist;
+import io.gossip.wire.Message.Alive;
 
 import static io.gossip.memberlist.Say.alive;
 import static io.gossip.memberlist.Say.known;
@@ -125,6 +126,22 @@ class HearsayTest {
         rig.membership.alive(alive("c", 2));
         rig.advanceMillis(2000);
         assertThat(rig.table.count(ALIVE)).isEqualTo(4);
+    }
+
+    @Test
+    void noMemberCountsAsNewIfTheOtherNodeHasForgottenThisOneToo() {
+        rig.peers("c", "d");
+        merge(known("b", 1, ALIVE), known("d", 1, ALIVE));
+        rig.advanceMillis(1000);
+        assertThat(rig.state("c")).isEqualTo(NodeState.SUSPECT);
+    }
+
+    @Test
+    void aMemberIsShownWhatThisNodeKnowsIfTheOtherStateHasOtherMetadataForThatIncarnation() {
+        Peer c = rig.peer("c");
+        merge(known("b", 1, ALIVE), new PushPullNode("c", c.address, Say.text("new"), 1, ALIVE, Say.VERSIONS));
+        assertThat(c.heard(Alive.class)).containsExactly(alive("c", 1));
+        assertThat(b.heard).isEmpty();
     }
 
     @Test
