@@ -18,8 +18,9 @@ import java.util.TreeSet;
 /**
  * Detects when most members fall silent at once, because then it is more likely that this node is cut off. Members that fell silent together
  * stay {@linkplain Member#suspected suspected} after they have failed, so that callers keep using the services they know. Two kinds of
- * members do not count: those whose hosts refuse connections, because their processes have ended, and those that had already fallen silent
- * while the others still answered.
+ * members are not kept: those whose hosts refuse connections, because their processes have ended, and those that had already fallen silent
+ * while the others still answered. Members that fall silent soon after they have joined are kept with the others, but do not count: a
+ * process that crashes again and again under new names would outnumber a small cluster.
  *
  * <p>Most members are silent if they outnumber this node and the members that it can reach. A node that is cut off probes slowly and needs
  * minutes to suspect everyone, so at first only the few members that have just answered its probes count as reachable. Once {@value #SAMPLE}
@@ -35,6 +36,9 @@ final class CutOffCheck {
 
     /** Members that fail within this time count as failed together. A large cluster needs this long to detect all failures. */
     private static final long TOGETHER_NANOS = 60_000_000_000L;
+
+    /** A member is short-lived if it falls silent within this time after it has joined, and within half of this node's life. */
+    private static final long SHORT_LIFE_NANOS = 120_000_000_000L;
 
     /** How long live members need to announce themselves. */
     private static final long RETURN_NANOS = 10_000_000_000L;
@@ -74,6 +78,11 @@ final class CutOffCheck {
     /** Members that have failed together and stay suspected, in the order of their last answers. */
     private final NavigableSet<MemberRow> missed;
 
+    /** Those of the silent and the missed members that do not count. */
+    private final Set<MemberRow> shortLived;
+
+    private final long startedAtNanos;
+
     /** The addresses that were silent when this node found that it is cut off. */
     private final Set<Address> behindTheCut = new HashSet<>();
 
@@ -99,10 +108,16 @@ final class CutOffCheck {
         this.answering = members.select(row -> mayAnswer(row) && hasAnswered(row), new LinkedHashSet<>());
         this.failed = members.select(row -> hasFailedSilently(row) && !row.suspected, new LinkedHashSet<>());
         this.missed = members.select(row -> hasFailedSilently(row) && row.suspected, new TreeSet<>(BY_LAST_ANSWER));
+        this.shortLived = members.select(
+                row -> row.shortLived && row.suspected && !row.refused && (members.isPresentOther(row) || hasFailedSilently(row)),
+                new HashSet<>());
+        this.startedAtNanos = loop.nanoTime();
     }
 
     /** Called when a member that was not suspected turns out to be silent. */
-    void fellSilent() {
+    void fellSilent(MemberRow row) {
+        long now = loop.nanoTime();
+        row.shortLived = now - row.joinedAtNanos < Math.min(SHORT_LIFE_NANOS, (now - startedAtNanos) / 2);
         sample.clear();
     }
 
@@ -123,7 +138,7 @@ final class CutOffCheck {
                 together.add(row);
             }
         }
-        if (isCutOff(missed.size() + together.size())) {
+        if (isCutOff(missed.size() + (int) together.stream().filter(row -> !row.shortLived).count())) {
             if (missed.isEmpty() || witnesses >= WITNESSES) {
                 witnesses = 0;
                 behindTheCut.clear();
@@ -144,7 +159,7 @@ final class CutOffCheck {
     private boolean isCutOff(int together) {
         answering.removeIf(row -> !hasAnswered(row));
         int reachable = sample.size() < SAMPLE ? answering.size() : members.presentOthers() - silent.size();
-        return together + silent.size() > reachable + 1;
+        return together + silent.size() - shortLived.size() > reachable + 1;
     }
 
     private static boolean hasFailedSilently(MemberRow row) {
@@ -182,6 +197,7 @@ final class CutOffCheck {
 
     /** Called when a node has joined. */
     void joined(MemberRow row) {
+        row.joinedAtNanos = loop.nanoTime();
         answered(row);
         if (behindTheCut.remove(row.node().address()) && ++witnesses == WITNESSES) {
             connectedAtNanos = loop.nanoTime();

@@ -61,6 +61,7 @@ final class MemberLifecycle implements EventDelegate {
     private final Outbox outbox;
     private final Listeners listeners;
     private final long pruneDelayNanos;
+    private final long claimNanos;
     private final long failedNanos;
     private final boolean keepsAllThatLeft;
     private final @Nullable ReconnectTimeouts ownTimeouts;
@@ -112,6 +113,7 @@ final class MemberLifecycle implements EventDelegate {
         this.listeners = listeners;
         this.pruneDelayNanos =
                 config.broadcastTimeout().plus(config.leavePropagateDelay()).toNanos();
+        this.claimNanos = 2 * config.memberlist().probing().interval().toNanos();
         this.ownTimeouts = config.reconnectTimeoutFor == null
                 ? null
                 : new ReconnectTimeouts(config.reconnectTimeoutFor, config.reconnectTimeout(), loop, members, outbox);
@@ -191,7 +193,7 @@ final class MemberLifecycle implements EventDelegate {
         boolean intended =
                 row.status == MemberStatus.LEAVING || (node.state() == NodeState.LEFT && !staying.getAsBoolean());
         if (!intended && !row.suspected) {
-            cutOffCheck.fellSilent();
+            cutOffCheck.fellSilent(row);
         }
         row.because(whyGone(row, node, intended), node.reportedBy(), loop);
         refresh(row, node);
@@ -254,7 +256,7 @@ final class MemberLifecycle implements EventDelegate {
             if (!row.suspected) {
                 row.because(refused ? Reason.REFUSED : Reason.SILENT, node.reportedBy(), loop);
                 if (!refused) {
-                    cutOffCheck.fellSilent();
+                    cutOffCheck.fellSilent(row);
                 }
             }
             refresh(row, node);
@@ -276,6 +278,14 @@ final class MemberLifecycle implements EventDelegate {
         outbox.changed();
     }
 
+    /** memberlist: a node at another address claims the name of a member. A join intent may then be that of the new node. */
+    void claimed(Node member) {
+        MemberRow row = members.get(member.name());
+        if (row != null && !members.isSelf(row)) {
+            row.claimedUntilNanos = loop.nanoTime() + claimNanos;
+        }
+    }
+
     /**
      * Handles a join intent (6.6).
      *
@@ -292,7 +302,8 @@ final class MemberLifecycle implements EventDelegate {
         }
         row.statusTime = intent.time();
         row.mayBeLeave = false;
-        if (row.status == MemberStatus.LEAVING && (staying.getAsBoolean() || !members.isSelf(row))) {
+        boolean mayBeSuccessor = row.claimedUntilNanos != null && loop.nanoTime() - row.claimedUntilNanos < 0;
+        if (row.status == MemberStatus.LEAVING && !mayBeSuccessor && (staying.getAsBoolean() || !members.isSelf(row))) {
             row.because(Reason.RECOVERED, List.of(), loop);
             row.status = MemberStatus.ALIVE;
             row.prune = false;
@@ -307,11 +318,14 @@ final class MemberLifecycle implements EventDelegate {
      * join intent, or of its leave intent if the member is leaving; the push/pull does not say which. If it is a leave intent, gossip will
      * deliver that intent with the same time, and it must not be ignored as old. Go does ignore it, and therefore reports a member that
      * leaves right after a push/pull as failed.
+     *
+     * <p>The time does not end a leave, because it may be that of an earlier node with this name. {@link LeaveCheck} asks the member.
      */
     void intentHeardOf(String node, long time) {
-        boolean isNew = joinIntent(new JoinIntent(time, node));
         MemberRow row = members.get(node);
-        if (isNew && row != null) {
+        if (row != null && row.status == MemberStatus.LEAVING) {
+            clock.witness(time);
+        } else if (joinIntent(new JoinIntent(time, node)) && row != null) {
             row.mayBeLeave = true;
         }
     }
@@ -461,6 +475,7 @@ final class MemberLifecycle implements EventDelegate {
         }
         refresh(row, node);
         row.newsAtNanos = loop.nanoTime();
+        row.claimedUntilNanos = null;
         row.refused = false;
         members.changed(row);
         if (recovered) {

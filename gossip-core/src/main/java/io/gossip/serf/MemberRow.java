@@ -25,6 +25,16 @@ final class MemberRow {
     /** When this node learned of its current incarnation, or that it is gone. */
     long newsAtNanos;
 
+    /** When it last became a member. */
+    long joinedAtNanos;
+
+    /** Whether it fell silent soon after that; see {@link CutOffCheck}. */
+    boolean shortLived;
+
+    /** Until when a node at another address may be about to take over its name; null if none has claimed it. */
+    @Nullable
+    Long claimedUntilNanos;
+
     /** When it joined or last answered a probe of this node. */
     long answeredAtNanos;
 

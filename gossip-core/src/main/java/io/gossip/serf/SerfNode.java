@@ -165,7 +165,10 @@ public final class SerfNode {
                 MergeFilter.delegates(config)
                         .withNode(delegate)
                         .withEvents(lifecycle)
-                        .withConflict(nameVote)
+                        .withConflict((member, other) -> {
+ lifecycle.claimed(member);
+ nameVote.conflict(member, other);
+ })
                         .withPing(coordinates),
                 watcher,
                 outbox,

@@ -175,6 +175,24 @@ class CutOffCheckTest {
     }
 
     @Test
+    void aProcessThatCrashesAgainAndAgainUnderNewNamesIsNoMajority() {
+        rig.time.advance(Duration.ofMinutes(5));
+        List<String> crashed = growTo(20);
+        crashed.forEach(rig::suspected);
+        crashed.forEach(rig::gone);
+        assertThat(suspected()).isEmpty();
+    }
+
+    @Test
+    void aNewMemberIsKeptWithTheMajorityThatFailsWithIt() {
+        rig.time.advance(Duration.ofMinutes(5));
+        rig.join("new");
+        rig.time.advance(Duration.ofSeconds(10));
+        List.of("new", "a", "b", "c", "d").forEach(rig::gone);
+        assertThat(suspected()).hasSize(5);
+    }
+
+    @Test
     void theCutEndsTenSecondsAfterTwoMembersHaveReturnedEvenIfMostDoNot() {
         List<String> lost = growTo(20);
         lost.forEach(rig::suspected);

@@ -50,6 +50,19 @@ class LeaveCheckTest {
     }
 
     @Test
+    void neitherAPushPullNorTheJoinOfASuccessorEndsALeave() {
+        rig.join("n");
+        rig.leaveIntent("n", 5);
+        rig.lifecycle.intentHeardOf("n", 6);
+        rig.lifecycle.claimed(rig.members.get("n").node());
+        rig.joinIntent("n", 7);
+        assertThat(rig.status("n")).isEqualTo(MemberStatus.LEAVING);
+        rig.time.advance(Duration.ofSeconds(2));
+        rig.joinIntent("n", 8);
+        assertThat(rig.status("n")).as("the member has kept its name").isEqualTo(MemberStatus.ALIVE);
+    }
+
+    @Test
     void noOtherMemberIsAsked() {
         for (String name : List.of("alive", "contradicts", "left")) {
             rig.join(name);

@@ -241,9 +241,8 @@ class SerfDelegateTest {
     @Test
     void timesOfOthersAreJoinIntents() {
         rig.join("n");
-        rig.leaveIntent("n", 5);
         merge(new PushPullState(9, Map.of("n", 6L, "unknown", 3L), List.of(), 1, List.of(), 1));
-        assertThat(rig.status("n")).isEqualTo(MemberStatus.ALIVE);
+        assertThat(rig.statusTime("n")).isEqualTo(6);
         rig.join("unknown");
         assertThat(rig.statusTime("unknown")).isEqualTo(3);
     }
