@@ -1,10 +1,10 @@
 package io.gossip.memberlist;
-import io.gossip.wire.Address;
 
 import io.gossip.memberlist.StreamClient.Pinged;
 import io.gossip.runtime.EventLoop;
 import io.gossip.runtime.Printable;
 import io.gossip.runtime.Timer;
+import io.gossip.wire.Address;
 import io.gossip.wire.Bytes;
 import io.gossip.wire.Message;
 import io.gossip.wire.Message.Ping;
@@ -358,7 +358,8 @@ final class AntiEntropy implements MemberTable.Listener {
         return exchangesEarly()
                 && theirs.nodes().stream()
                         .anyMatch(node -> node.state() == NodeState.SUSPECT
-                                || (node.name().equals(config.name()) && !node.address().equals(own)));
+                                || (node.name().equals(config.name())
+                                        && !node.address().equals(own)));
     }
 
     /** By then the seed has settled the {@link Claims} that were open, whose gossip mostly goes to addresses that are gone. */
@@ -384,7 +385,12 @@ final class AntiEntropy implements MemberTable.Listener {
      * @param replaced called if a different node answers there
      * @param done receives null, or the reason for the failure
      */
-    void exchangeWithLost(String name, InetSocketAddress where, long timeoutNanos, Runnable replaced, Consumer<@Nullable String> done) {
+    void exchangeWithLost(
+            String name,
+            InetSocketAddress where,
+            long timeoutNanos,
+            Runnable replaced,
+            Consumer<@Nullable String> done) {
         ping(name, where, timeoutNanos, reply -> {
             if (reply == Pinged.ANSWERED) {
                 exchange(where, true, done);

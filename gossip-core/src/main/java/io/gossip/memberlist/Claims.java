@@ -1,14 +1,14 @@
 package io.gossip.memberlist;
-import io.gossip.wire.Message;
-import io.gossip.wire.Address;
-import java.util.Set;
-import java.util.HashSet;
 
 import io.gossip.runtime.EventLoop;
+import io.gossip.wire.Address;
+import io.gossip.wire.Message;
 import io.gossip.wire.Message.Alive;
 import io.gossip.wire.Message.Suspect;
 import io.gossip.wire.NodeState;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 
 /**
  * Handles nodes that claim the name of a member from a different address. A rescheduled service keeps its name and gets

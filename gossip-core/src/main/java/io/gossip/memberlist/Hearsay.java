@@ -1,10 +1,10 @@
 package io.gossip.memberlist;
-import io.gossip.wire.NodeState;
 
 import io.gossip.runtime.EventLoop;
 import io.gossip.wire.Address;
 import io.gossip.wire.Message.Alive;
 import io.gossip.wire.Message.PushPullNode;
+import io.gossip.wire.NodeState;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -85,7 +85,11 @@ final class Hearsay {
         long newNanos = listed.add(config.name()) ? 0 : NEW_FOR_INTERVALS * intervalNanos;
         for (MemberEntry member : table.entries()) {
             boolean isNew = member.state() == NodeState.ALIVE && member.nanosInState(loop.nanoTime()) < newNanos;
-            if (intervalNanos > 0 && !member.isGone() && !isNew && !listed.contains(member.name) && !rollCall.isFull()) {
+            if (intervalNanos > 0
+                    && !member.isGone()
+                    && !isNew
+                    && !listed.contains(member.name)
+                    && !rollCall.isFull()) {
                 ask(member, silent);
             }
         }

@@ -67,7 +67,8 @@ final class LostMembers {
         add(new Lost(member, nowNanos, now, remaining + 1));
         boolean isSplit = false;
         for (Lost lost : byName.values()) {
-            isSplit |= nowNanos - lost.sinceNanos <= TOGETHER_NANOS && lost.members - remaining >= Math.min(remaining, MAX_MEMBERS / 2);
+            isSplit |= nowNanos - lost.sinceNanos <= TOGETHER_NANOS
+                    && lost.members - remaining >= Math.min(remaining, MAX_MEMBERS / 2);
             lost.splitOff |= isSplit;
         }
         return isSplit;
@@ -87,7 +88,8 @@ final class LostMembers {
         byName.put(name, lost);
         if (byName.size() > MAX_MEMBERS) {
             // Half of the places are left to the others, one of which may be the first of the next split.
-            boolean splitOff = byName.values().stream().filter(one -> one.splitOff).count() > MAX_MEMBERS / 2;
+            boolean splitOff =
+                    byName.values().stream().filter(one -> one.splitOff).count() > MAX_MEMBERS / 2;
             byName.values().stream()
                     .filter(one -> one.splitOff == splitOff)
                     .findFirst()

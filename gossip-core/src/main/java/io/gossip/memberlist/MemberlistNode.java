@@ -1,7 +1,4 @@
 package io.gossip.memberlist;
-import java.time.Instant;
-import java.util.Map;
-import java.util.stream.Stream;
 
 import static io.gossip.runtime.Settings.FOREVER;
 
@@ -19,12 +16,15 @@ import io.gossip.wire.NodeState;
 import io.gossip.wire.Versions;
 import io.gossip.wire.WireLimits;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -662,7 +662,9 @@ public final class MemberlistNode {
     private List<Inspection.OpenProbe> openPingsOutOfTurn() {
         List<Inspection.OpenProbe> probes = parts.failureDetector.openProbesOutOfTurn();
         List<Inspection.OpenProbe> calls = parts.rollCall.openPings();
-        return calls.isEmpty() ? probes : Stream.concat(probes.stream(), calls.stream()).toList();
+        return calls.isEmpty()
+                ? probes
+                : Stream.concat(probes.stream(), calls.stream()).toList();
     }
 
     /**

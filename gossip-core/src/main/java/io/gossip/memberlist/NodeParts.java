@@ -1,5 +1,4 @@
 package io.gossip.memberlist;
-import java.util.function.Consumer;
 
 import io.gossip.runtime.ConfigurationException;
 import io.gossip.runtime.EventLoop;
@@ -15,6 +14,7 @@ import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -111,8 +111,8 @@ final class NodeParts implements Transport.Handler {
                 new SecondOpinion(config, table, health, pendingAcks, sender),
                 shortcut,
                 new Claims(config, loop, table, sender, rollCall),
- hearsay,
- absence::isOutOfDate,
+                hearsay,
+                absence::isOutOfDate,
                 warnings,
                 metrics,
                 announcedVersions(config.versions(), transport),
@@ -148,7 +148,17 @@ final class NodeParts implements Transport.Handler {
         this.watches = new Watches(probeTools, failureDetector, streams, badInput, environment.random());
         application.onChange(watches::changed);
         this.antiEntropy = new AntiEntropy(
-                config, loop, table, membership, hearsay, absence, application, streamClient, metrics, environment.random(), warnings);
+                config,
+                loop,
+                table,
+                membership,
+                hearsay,
+                absence,
+                application,
+                streamClient,
+                metrics,
+                environment.random(),
+                warnings);
         this.reachability = new Reachability(
                 config,
                 loop,

@@ -264,7 +264,9 @@ final class Probe implements PendingAcks.Listener, Transport.SendListener {
     }
 
     private void askOverTcp() {
-        if (askedOverTcp || target.versions.protocolMax() < Versions.TCP_PING || !mayPingOverTcp(target.name, tools.config().probing(), tools.limiter())) {
+        if (askedOverTcp
+                || target.versions.protocolMax() < Versions.TCP_PING
+                || !mayPingOverTcp(target.name, tools.config().probing(), tools.limiter())) {
             return;
         }
         askedOverTcp = true;
@@ -329,7 +331,8 @@ final class Probe implements PendingAcks.Listener, Transport.SendListener {
             limiter.log(
                     "tcpFallbackFor",
                     name,
-                    suppressed -> log.warn("tcpFallbackFor failed for '{}'; pinging it over TCP", Printable.of(name), e));
+                    suppressed ->
+                            log.warn("tcpFallbackFor failed for '{}'; pinging it over TCP", Printable.of(name), e));
             return true;
         }
     }

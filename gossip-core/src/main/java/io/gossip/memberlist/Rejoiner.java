@@ -1,6 +1,4 @@
 package io.gossip.memberlist;
-import java.time.Instant;
-import java.util.HashMap;
 
 import io.gossip.runtime.EventLoop;
 import io.gossip.runtime.Timer;
@@ -8,7 +6,9 @@ import io.gossip.wire.Address;
 import io.gossip.wire.NodeState;
 import java.net.InetSocketAddress;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;

@@ -1,17 +1,16 @@
 package io.gossip.memberlist;
-import java.net.InetSocketAddress;
-import java.util.function.BooleanSupplier;
-import io.gossip.runtime.LogLimiter;
 
 import io.gossip.memberlist.Inspection.OpenProbe;
 import io.gossip.memberlist.StreamClient.Pinged;
 import io.gossip.runtime.EventLoop;
+import io.gossip.runtime.LogLimiter;
 import io.gossip.runtime.Timer;
 import io.gossip.wire.Address;
 import io.gossip.wire.Message.Ack;
 import io.gossip.wire.Message.IndirectPing;
 import io.gossip.wire.Message.Ping;
 import io.gossip.wire.NodeState;
+import java.net.InetSocketAddress;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -20,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Queue;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -65,7 +65,7 @@ final class RollCall {
             PendingAcks pendingAcks,
             PacketSender sender,
             Supplier<StreamClient> streams,
- BooleanSupplier keyIsNew) {
+            BooleanSupplier keyIsNew) {
         this.config = config;
         this.loop = loop;
         this.table = table;
@@ -120,7 +120,7 @@ final class RollCall {
 
     private void startWaiting() {
         int most = keyIsNew.getAsBoolean() ? MAX_OPEN_WITH_NEW_KEY : MAX_OPEN;
- while (open.size() < most && !waiting.isEmpty()) {
+        while (open.size() < most && !waiting.isEmpty()) {
             waiting.remove().start();
         }
     }
@@ -153,11 +153,7 @@ final class RollCall {
                 return;
             }
             await(config.probing().timeout().toNanos(), this::askOthers);
-            sender.sendAlone(
-                    List.of(question()),
-                    to,
-                    MemberlistNode.VERSIONS_UNKNOWN,
-                    PacketSender.NO_LISTENER);
+            sender.sendAlone(List.of(question()), to, MemberlistNode.VERSIONS_UNKNOWN, PacketSender.NO_LISTENER);
         }
 
         private void askOthers() {

@@ -1,12 +1,11 @@
 package io.gossip.serf;
-import io.gossip.wire.Address;
-import java.util.Collection;
-import java.util.stream.Stream;
 
 import io.gossip.memberlist.MemberlistConfig;
 import io.gossip.runtime.EventLoop;
 import io.gossip.runtime.Outbox;
+import io.gossip.wire.Address;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -14,6 +13,7 @@ import java.util.List;
 import java.util.NavigableSet;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
  * Detects when most members fall silent at once, because then it is more likely that this node is cut off. Members that fell silent together
@@ -109,7 +109,10 @@ final class CutOffCheck {
         this.failed = members.select(row -> hasFailedSilently(row) && !row.suspected, new LinkedHashSet<>());
         this.missed = members.select(row -> hasFailedSilently(row) && row.suspected, new TreeSet<>(BY_LAST_ANSWER));
         this.shortLived = members.select(
-                row -> row.shortLived && row.suspected && !row.refused && (members.isPresentOther(row) || hasFailedSilently(row)),
+                row -> row.shortLived
+                        && row.suspected
+                        && !row.refused
+                        && (members.isPresentOther(row) || hasFailedSilently(row)),
                 new HashSet<>());
         this.startedAtNanos = loop.nanoTime();
     }
@@ -138,7 +141,8 @@ final class CutOffCheck {
                 together.add(row);
             }
         }
-        if (isCutOff(missed.size() + (int) together.stream().filter(row -> !row.shortLived).count())) {
+        if (isCutOff(missed.size()
+                + (int) together.stream().filter(row -> !row.shortLived).count())) {
             if (missed.isEmpty() || witnesses >= WITNESSES) {
                 witnesses = 0;
                 behindTheCut.clear();

@@ -1,9 +1,9 @@
 package io.gossip.serf;
-import java.time.Duration;
-import io.gossip.runtime.EventLoop;
 
+import io.gossip.runtime.EventLoop;
 import io.gossip.wire.Address;
 import io.gossip.wire.Bytes;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;

@@ -1,15 +1,15 @@
 package io.gossip.serf;
-import java.util.function.Supplier;
-import java.time.Instant;
-import java.util.Map;
 
 import io.gossip.memberlist.SeedAddress;
 import io.gossip.runtime.NamedList;
 import io.gossip.runtime.Outbox;
 import io.gossip.snapshot.SnapshotFile;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -56,7 +56,12 @@ final class Recorder {
      * @param memberTime time of the last message about members
      * @param eventTime user events up to this time are older than this node's membership
      */
-    void published(Members members, Supplier<List<SeedAddress>> lost, Supplier<Map<String, Instant>> lostSince, long memberTime, long eventTime) {
+    void published(
+            Members members,
+            Supplier<List<SeedAddress>> lost,
+            Supplier<Map<String, Instant>> lostSince,
+            long memberTime,
+            long eventTime) {
         SnapshotFile to = file;
         if (to != null) {
             List<SeedAddress> missing = lost.get();

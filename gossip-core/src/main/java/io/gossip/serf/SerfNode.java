@@ -166,9 +166,9 @@ public final class SerfNode {
                         .withNode(delegate)
                         .withEvents(lifecycle)
                         .withConflict((member, other) -> {
- lifecycle.claimed(member);
- nameVote.conflict(member, other);
- })
+                            lifecycle.claimed(member);
+                            nameVote.conflict(member, other);
+                        })
                         .withPing(coordinates),
                 watcher,
                 outbox,
@@ -210,7 +210,9 @@ public final class SerfNode {
         userEvents.joined(last.eventTime() + 1);
         queries.resume(last.queryTime());
         last.members().forEach(memberlist::lookFor);
-        last.lost().forEach(lost -> memberlist.lookForLost(lost, last.lostSince(lost).orElseGet(loop::calendarTime)));
+        last.lost()
+                .forEach(lost ->
+                        memberlist.lookForLost(lost, last.lostSince(lost).orElseGet(loop::calendarTime)));
         if (!last.members().isEmpty()) {
             delegate.replayEvents(); // those that it has missed
         }
@@ -406,7 +408,8 @@ public final class SerfNode {
 
     /** Must be called each time the members have been published. */
     void published() {
-        recorder.published(members, memberlist::lostMembers, memberlist::lostSince, clock.time() - 1, userEvents.past());
+        recorder.published(
+                members, memberlist::lostMembers, memberlist::lostSince, clock.time() - 1, userEvents.past());
     }
 
     /** Announces this node and starts all periodic tasks. */

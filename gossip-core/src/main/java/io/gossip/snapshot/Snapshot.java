@@ -1,17 +1,17 @@
 package io.gossip.snapshot;
-import io.gossip.internal.Internal;
-import java.time.Instant;
-import java.time.DateTimeException;
-import java.time.temporal.ChronoUnit;
-import java.util.HashMap;
-import java.util.Optional;
 
+import io.gossip.internal.Internal;
 import io.gossip.memberlist.SeedAddress;
 import io.gossip.wire.Address;
+import java.time.DateTimeException;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * A node's last known place in its cluster: the other members and three Lamport times. Each line of a {@link SnapshotFile} changes a part of

@@ -1,5 +1,4 @@
 package io.gossip.snapshot;
-import java.time.Instant;
 
 import io.gossip.internal.Internal;
 import io.gossip.memberlist.SeedAddress;
@@ -12,6 +11,7 @@ import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

@@ -78,7 +78,8 @@ class ClaimsTest {
         Peer claimant = rig.stranger("z");
         if (answers) {
             claimant.on(
-                    Ping.class, ping -> claimant.sends(rig.socket.localAddress(), new Ack(ping.sequence(), Bytes.EMPTY)));
+                    Ping.class,
+                    ping -> claimant.sends(rig.socket.localAddress(), new Ack(ping.sequence(), Bytes.EMPTY)));
         }
         claimant.tells(alive("b", 1, claimant.address));
         return claimant;

@@ -1,5 +1,4 @@
 package io.gossip.memberlist;
-import io.gossip.wire.Message.Alive;
 
 import static io.gossip.memberlist.Say.alive;
 import static io.gossip.memberlist.Say.known;
@@ -8,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.wire.Bytes;
 import io.gossip.wire.Message.Ack;
+import io.gossip.wire.Message.Alive;
 import io.gossip.wire.Message.Ping;
 import io.gossip.wire.Message.PushPull;
 import io.gossip.wire.Message.PushPullNode;

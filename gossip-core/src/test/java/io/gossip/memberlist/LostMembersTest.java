@@ -1,14 +1,14 @@
 package io.gossip.memberlist;
-import java.time.Instant;
-import java.util.List;
-import java.util.stream.IntStream;
-import io.gossip.virtual.VirtualTime;
-import static org.assertj.core.api.Assertions.entry;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.entry;
 
+import io.gossip.virtual.VirtualTime;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
 import java.util.SplittableRandom;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class LostMembersTest {
@@ -48,8 +48,7 @@ class LostMembersTest {
         lost.remembered(at("expired"), NOON.minus(Duration.ofDays(400_000)), NOON);
         lost.remembered(at("old"), NOON.minus(Duration.ofMinutes(50)), NOON);
         lost.remembered(at("future"), NOON.plus(Duration.ofDays(9)), NOON);
-        assertThat(lost.times())
-                .containsOnly(entry("old", NOON.minus(Duration.ofMinutes(50))), entry("future", NOON));
+        assertThat(lost.times()).containsOnly(entry("old", NOON.minus(Duration.ofMinutes(50))), entry("future", NOON));
         time.advance(Duration.ofMinutes(10));
         assertThat(lost.all()).containsExactly(at("future"));
     }
@@ -57,7 +56,10 @@ class LostMembersTest {
     @Test
     void keepsTheLastOnesIfTooManyAreLost() {
         IntStream.range(0, 300).forEach(i -> crash("n" + i));
-        assertThat(lost.all()).hasSize(LostMembers.MAX_MEMBERS).contains(at("n299")).doesNotContain(at("n0"));
+        assertThat(lost.all())
+                .hasSize(LostMembers.MAX_MEMBERS)
+                .contains(at("n299"))
+                .doesNotContain(at("n0"));
     }
 
     @Test

@@ -156,7 +156,9 @@ class RejoinerTest {
         rig.time.advance(Duration.ofMinutes(10));
         attempts.clear();
         rig.time.advance(Duration.ofHours(1));
-        assertThat(attempts).filteredOn(attempt -> attempt.host.equals("10.0.0.99")).hasSize(120);
+        assertThat(attempts)
+                .filteredOn(attempt -> attempt.host.equals("10.0.0.99"))
+                .hasSize(120);
     }
 
     @Test
@@ -292,7 +294,9 @@ class RejoinerTest {
         rig.membership.dead(dead("b", 1, "c"));
         startNanos = rig.time.nanoTime();
         rig.time.advance(Duration.ofSeconds(34));
-        assertThat(attempts).extracting(Attempt::atMillis).startsWith(250L, 250L, 750L, 750L, 1750L); // as seed and as member
+        assertThat(attempts)
+                .extracting(Attempt::atMillis)
+                .startsWith(250L, 250L, 750L, 750L, 1750L); // as seed and as member
     }
 
     @Test

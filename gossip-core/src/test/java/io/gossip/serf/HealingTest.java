@@ -36,7 +36,8 @@ class HealingTest {
             pass(10);
         }
         pass(60);
-        List<String> half = IntStream.range(0, size / 2).mapToObj(i -> "n" + 2 * i).toList();
+        List<String> half =
+                IntStream.range(0, size / 2).mapToObj(i -> "n" + 2 * i).toList();
         cutOff(half);
         pass(60 * minutes);
         cluster.net.heal();
@@ -148,9 +149,10 @@ class HealingTest {
         for (int tenth = 0; tenth < 10 * seconds && !running.values().stream().allMatch(this::isRight); tenth++) {
             cluster.time.advance(Duration.ofMillis(100));
         }
-        assertThat(running).allSatisfy((name, node) -> assertThat(isRight(node))
-                .as("%s sees %s", name, node.members())
-                .isTrue());
+        assertThat(running)
+                .allSatisfy((name, node) -> assertThat(isRight(node))
+                        .as("%s sees %s", name, node.members())
+                        .isTrue());
     }
 
     /** Callers use exactly the nodes that run, at their addresses. */

@@ -1,9 +1,9 @@
 package io.gossip.serf;
-import java.time.Duration;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.wire.Bytes;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -12,7 +12,8 @@ class LeaveCheckTest {
 
     private final LifecycleRig rig = new LifecycleRig();
     private final List<Bytes> asked = new ArrayList<>();
-    private final LeaveCheck check = new LeaveCheck(rig.loop, rig.clock, rig.members, (to, message) -> asked.add(message));
+    private final LeaveCheck check =
+            new LeaveCheck(rig.loop, rig.clock, rig.members, (to, message) -> asked.add(message));
 
     @Test
     void memberThatIsSaidToLeaveAndStaysIsAskedWithANewerIntent() {

@@ -1,5 +1,4 @@
 package io.gossip.serf;
-import java.util.HashMap;
 
 import io.gossip.memberlist.MemberlistConfig;
 import io.gossip.memberlist.Node;
@@ -11,6 +10,7 @@ import io.gossip.wire.Address;
 import io.gossip.wire.NodeState;
 import io.gossip.wire.Versions;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;

@@ -1,12 +1,8 @@
 package io.gossip.serf;
-import java.time.Instant;
-import java.util.Optional;
-import java.nio.file.Files;
-import java.io.IOException;
-import static java.nio.file.StandardOpenOption.APPEND;
 
 import static io.gossip.serf.Vectors.ascii;
 import static io.gossip.serf.VirtualCluster.status;
+import static java.nio.file.StandardOpenOption.APPEND;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.memberlist.MemberlistMetrics;
@@ -14,13 +10,17 @@ import io.gossip.memberlist.SeedAddress;
 import io.gossip.runtime.Subscription;
 import io.gossip.snapshot.SnapshotFile;
 import io.gossip.virtual.VirtualNetwork;
+import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;

@@ -1,7 +1,6 @@
 package io.gossip.simulator.check;
-import java.util.List;
-import io.gossip.memberlist.Inspection.OpenProbe;
 
+import io.gossip.memberlist.Inspection.OpenProbe;
 import io.gossip.memberlist.Node;
 import io.gossip.simulator.SimulationListener.Kind;
 import io.gossip.wire.Message;
@@ -9,6 +8,7 @@ import io.gossip.wire.Message.Dead;
 import io.gossip.wire.Message.Suspect;
 import io.gossip.wire.NodeState;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 
 /** How the state of a member may change in the table of a process. */
@@ -139,7 +139,8 @@ final class StateRules extends Rules {
             case ALIVE, SUSPECT -> false;
             case DEAD -> {
                 long asked = askedSince.getOrDefault(change.after().name(), witness.now());
-                yield reclaim > 0 && (witness.now() - before.sinceNanos() > reclaim || witness.now() - asked >= reclaim);
+                yield reclaim > 0
+                        && (witness.now() - before.sinceNanos() > reclaim || witness.now() - asked >= reclaim);
             }
             case LEFT -> true;
         };
@@ -170,7 +171,9 @@ final class StateRules extends Rules {
     @Override
     void stepped(Step step) {
         List<OpenProbe> pings = step.after().probesOutOfTurn();
-        askedSince.keySet().removeIf(name -> pings.stream().noneMatch(ping -> ping.node().equals(name)));
+        askedSince
+                .keySet()
+                .removeIf(name -> pings.stream().noneMatch(ping -> ping.node().equals(name)));
         pings.forEach(ping -> askedSince.putIfAbsent(ping.node(), ping.startedAtNanos()));
         if (!step.after().leaving() && step.after().state() != NodeState.ALIVE) {
             violated(Safety.S5, "its own state is " + step.after().state());

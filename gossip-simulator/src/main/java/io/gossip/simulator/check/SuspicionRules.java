@@ -1,5 +1,4 @@
 package io.gossip.simulator.check;
-import java.util.LinkedHashMap;
 
 import io.gossip.memberlist.Inspection;
 import io.gossip.memberlist.Inspection.OpenProbe;
@@ -12,6 +11,7 @@ import io.gossip.wire.Message.Suspect;
 import io.gossip.wire.NodeState;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
