@@ -10,14 +10,19 @@ import io.gossip.discovery.internal.LargeMetadata;
 import io.gossip.discovery.internal.ProxiedInstance;
 import io.gossip.discovery.internal.ProxiedInstances;
 import io.gossip.testing.Authority;
+import java.math.BigInteger;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
 import java.util.Set;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Content that has no room in the tags, on real sockets. */
 class AttachmentsIT {
@@ -102,6 +107,32 @@ class AttachmentsIT {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> strict.check(instance("billing")))
                 .withMessage("the service 'billing' cannot be offered by a node whose certificate is for [caller]");
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {10, 3_000})
+    @SuppressWarnings("FutureReturnValueIgnored") // changes follow each other without waiting for gossip
+    void membersWithCertificatesFollowAListThatKeepsChanging(int randomCharacters) {
+        GossipNode agent = nodes.start(node("billing", Protection.VERIFIED));
+        List<GossipNode> members = IntStream.range(0, 7) // more than ask the agent itself
+                .mapToObj(i -> nodes.start(node("m" + i, Protection.VERIFIED).seeds(address(agent))))
+                .toList();
+        ProxiedInstances offers = new ProxiedInstances(agent.serf());
+        Random random = new Random(1);
+        List<ProxiedInstance> all = new ArrayList<>();
+
+        await().atMost(SOON).pollInterval(Duration.ofMillis(50)).until(() -> {
+            String text = new BigInteger(5 * randomCharacters, random).toString(32);
+            all.add(new ProxiedInstance(
+                    "billing", "i" + all.size(), "host", "", 80, false, "UP", 1, Map.of(), Map.of("text", text)));
+            offers.offer(all);
+            return members.stream()
+                    .allMatch(member -> member.catalog().instances("billing").size() >= 15);
+        });
+
+        await().atMost(SOON).until(() -> members.stream()
+                .allMatch(member ->
+                        Set.copyOf(new ProxiedInstances(member.serf()).all()).equals(Set.copyOf(all))));
     }
 
     private static void offerLargeMetadata(GossipNode node) {

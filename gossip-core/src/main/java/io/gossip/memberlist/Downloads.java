@@ -12,6 +12,7 @@ import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -44,7 +45,10 @@ final class Downloads {
         @Nullable
         InetSocketAddress anyMember();
 
-        /** Whether the next of the given sources is asked as soon as one has answered without the content. */
+        /**
+         * Whether the next of the given sources is asked as soon as one has answered without the content. Such content comes often, so a
+         * node gets one request at a time: one that hangs must not take up all that may be open.
+         */
         boolean isInAHurry();
 
         /** Called for all content that arrives, wanted or not, before those that wait for it. */
@@ -56,6 +60,10 @@ final class Downloads {
     private final Supplier<StreamClient> streams;
     private final User user;
     private final Map<Bytes, Search> missing = new LinkedHashMap<>();
+
+    /** When each node was asked that has yet to answer; empty unless the user is in a hurry. */
+    private final Map<InetSocketAddress, Long> busySince = new HashMap<>();
+
     private int requests;
     private @Nullable Timer nextRetry;
     private boolean stopped;
@@ -73,8 +81,15 @@ final class Downloads {
      * @param sources the nodes to ask first, in this order; random members follow
      */
     void want(Bytes fingerprint, List<InetSocketAddress> sources) {
-        if (missing.size() < MAX_MISSING) {
-            missing.computeIfAbsent(fingerprint, any -> new Search(sources, loop.nanoTime()));
+        Search search = missing.get(fingerprint);
+        if (search == null && missing.size() < MAX_MISSING) {
+            missing.put(fingerprint, new Search(sources, loop.nanoTime()));
+        } else if (search != null && user.isInAHurry()) {
+            for (InetSocketAddress source : sources) {
+                if (search.sources.size() < MAX_REQUESTS && !search.sources.contains(source)) {
+                    search.sources.add(source);
+                }
+            }
         }
     }
 
@@ -107,8 +122,8 @@ final class Downloads {
         Map<InetSocketAddress, List<Bytes>> batches = new LinkedHashMap<>();
         long now = loop.nanoTime();
         missing.forEach((fingerprint, search) -> {
-            InetSocketAddress source = search.sources.isEmpty() ? anyone : search.sources.peek();
-            if (source == null || now - search.dueAt < 0) {
+            InetSocketAddress source = nextSource(search, anyone, now);
+            if (source == null || now - search.dueAt < 0 || busySince.containsKey(source)) {
                 return;
             }
             if (requests + batches.size() < MAX_REQUESTS) {
@@ -117,12 +132,25 @@ final class Downloads {
             List<Bytes> batch = batches.get(source);
             if (batch != null && batch.size() < MAX_PER_REQUEST) {
                 batch.add(fingerprint);
-                search.sources.poll();
+                search.sources.remove(source);
                 search.dueAt = now + RETRY_NANOS;
             }
         });
         requests += batches.size();
+        if (user.isInAHurry()) {
+            batches.keySet().forEach(source -> busySince.put(source, now));
+        }
         batches.forEach(this::request);
+    }
+
+    /** Passes over nodes that are late with an answer. They keep their turn, because they may be the only ones with the content. */
+    private @Nullable InetSocketAddress nextSource(Search search, @Nullable InetSocketAddress anyone, long now) {
+        for (InetSocketAddress source : search.sources) {
+            if (now - busySince.getOrDefault(source, now) < RETRY_NANOS) {
+                return source;
+            }
+        }
+        return anyone;
     }
 
     private void request(InetSocketAddress source, List<Bytes> fingerprints) {
@@ -136,18 +164,19 @@ final class Downloads {
                 if (response instanceof PushPull answer) {
                     received(answer.chains(), MAX_PER_REQUEST);
                 }
-                ended(fingerprints);
+                ended(source, fingerprints);
             }
 
             @Override
             public void failed(String why) {
-                ended(fingerprints);
+                ended(source, fingerprints);
             }
         });
     }
 
-    private void ended(List<Bytes> requested) {
+    private void ended(InetSocketAddress source, List<Bytes> requested) {
         requests--;
+        busySince.remove(source);
         for (Bytes fingerprint : requested) {
             Search search = missing.get(fingerprint);
             if (search != null && !search.sources.isEmpty() && user.isInAHurry()) {

@@ -7,10 +7,11 @@ import io.gossip.wire.NodeState;
 import io.gossip.wire.WireException;
 import java.net.InetSocketAddress;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Chooses whom to ask for pages (serf protocol reference, section 3.13). */
+/** Sends and fetches pages over streams (serf protocol reference, section 3.13). */
 final class PageExchange implements Pages, Downloads.User {
 
     private final MemberlistConfig config;
@@ -41,15 +42,18 @@ final class PageExchange implements Pages, Downloads.User {
         return store == null ? Bytes.EMPTY : store.get(fingerprint);
     }
 
-    /** A node that has just joined asks one member for all pages, instead of connecting to each owner. */
     @Override
-    public void fetch(List<Want> wants) {
-        boolean many = wants.stream().map(Want::owner).distinct().count() > Downloads.MAX_REQUESTS;
-        InetSocketAddress first = many ? anyMember() : null;
-        for (Want want : wants) {
-            downloads.want(want.fingerprint(), first == null ? List.of(want.owner()) : List.of(first, want.owner()));
-            downloads.await(want.fingerprint(), want.then());
-        }
+    public void want(Bytes fingerprint, List<InetSocketAddress> sources) {
+        downloads.want(fingerprint, sources);
+    }
+
+    @Override
+    public void await(Bytes fingerprint, Consumer<Bytes> then) {
+        downloads.await(fingerprint, then);
+    }
+
+    @Override
+    public void fetch() {
         downloads.fetch();
     }
 

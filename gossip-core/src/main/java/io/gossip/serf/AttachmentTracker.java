@@ -1,5 +1,7 @@
 package io.gossip.serf;
 
+import io.gossip.memberlist.Environment;
+import io.gossip.memberlist.MemberlistNode;
 import io.gossip.memberlist.internal.Pages;
 import io.gossip.runtime.EventLoop;
 import io.gossip.runtime.LogLimiter;
@@ -20,6 +22,7 @@ import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -27,6 +30,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -34,14 +38,26 @@ import org.slf4j.LoggerFactory;
 /**
  * Follows the published members, and fetches the attachments that their tags name (serf protocol reference, section 3.13). Membership does
  * not wait for it. Only used on the event loop, except {@link #snapshot()} and {@link #own()}.
+ *
+ * <p>Each version that this node has asked for counts when it arrives, unless a later one has come first. So callers see progress however
+ * quickly the versions change, and see them in the order in which they were announced.
  */
-final class AttachmentTracker implements Pages.Store {
+final class AttachmentTracker implements Pages.Store, VersionSearches.Store {
 
-    /** After this time an attachment counts as missing, and callers use what the tags say. The search goes on. */
+    /** After this time without progress an attachment counts as missing, and callers use what the tags say. The search goes on. */
     static final Duration AWAITED_FOR = Duration.ofSeconds(3);
 
     /** How often a search that has ended begins again. */
     private static final Duration REPEAT = Duration.ofSeconds(20);
+
+    /** After this many requests without progress, packets may be what fails, and streams are tried. */
+    private static final int REQUESTS = 8;
+
+    /** The most versions of one attachment that are waited for. Requests for more are further apart than a search lasts. */
+    private static final int MAX_SOUGHT = 64;
+
+    /** If more attachments than this appear at once, as when a partition heals, they are fetched together. */
+    private static final int MANY = 32;
 
     private static final Logger log = LoggerFactory.getLogger(AttachmentTracker.class);
     private static final List<Kind> KINDS = List.of(Kind.values());
@@ -59,15 +75,18 @@ final class AttachmentTracker implements Pages.Store {
 
         private List<Page> pages = List.of();
 
-        /** The pages of that version, and those of the announced one. */
-        private final Set<Bytes> used = new HashSet<>();
+        /** The pages of that version, including its index. They may have been this node's own. */
+        private Version complete = Version.NONE;
 
-        /** The pages of the last complete version, including its index. They may have been this node's own. */
-        private Map<Bytes, Page> complete = Map.of();
+        /** The roots of the later versions that were asked for, the oldest first, and the tags that announced them. */
+        private final Map<Bytes, Map<String, String>> sought = new LinkedHashMap<>();
 
-        private final Set<Bytes> searched = new HashSet<>();
+        /** The root that was asked for last; no bytes if the search is to begin again. */
+        private Bytes asked = Bytes.EMPTY;
+
         private State state = State.COMPLETE;
         private @Nullable Timer timer;
+        private @Nullable Timer nextRequest;
 
         Row(Key key, Member member, Bytes root) {
             this.key = key;
@@ -75,11 +94,35 @@ final class AttachmentTracker implements Pages.Store {
             this.root = root;
         }
 
+        /** Notes that the announced version is being asked for. */
+        Version.Id seek() {
+            sought.remove(root);
+            if (sought.size() == MAX_SOUGHT) {
+                sought.remove(sought.keySet().iterator().next());
+            }
+            sought.put(root, member.tags());
+            asked = root;
+            return new Version.Id(key.member, key.kind, root);
+        }
+
+        void stopAsking() {
+            asked = Bytes.EMPTY;
+            if (nextRequest != null) {
+                nextRequest.cancel();
+                nextRequest = null;
+            }
+        }
+
         void forget() {
             tags = Map.of();
             pages = List.of();
-            complete = Map.of();
-            used.clear();
+            complete = Version.NONE;
+            sought.clear();
+            stopAsking();
+        }
+
+        InetSocketAddress owner() {
+            return member.address().socketAddress();
         }
     }
 
@@ -88,7 +131,9 @@ final class AttachmentTracker implements Pages.Store {
     private final Function<String, @Nullable Set<String>> certifiedNames;
     private final Runnable changed;
     private final LogLimiter limiter;
-    private final PageCache cache = new PageCache(this::usedPages);
+    private final PageCache cache;
+    private final RelayTree tree;
+    private final VersionSearches searches;
     private final Map<Key, Row> rows = new HashMap<>();
     private final Set<Row> outdated = new LinkedHashSet<>();
     private final Map<Kind, NamedList<Attached>> published = new EnumMap<>(Kind.class);
@@ -101,22 +146,21 @@ final class AttachmentTracker implements Pages.Store {
     /**
      * Creates a tracker that knows no members.
      *
-     * @param certifiedNames see {@link Attached#certifiedNames}
+     * @param self the name of this node
      * @param changed asks for a call of {@link #follow}
      * @param own the attachments of this node's previous run
      */
     AttachmentTracker(
-            EventLoop loop,
-            Pages exchange,
-            Function<String, @Nullable Set<String>> certifiedNames,
-            Runnable changed,
-            Map<Kind, Attachment> own) {
-        this.loop = loop;
-        this.exchange = exchange;
-        this.certifiedNames = certifiedNames;
+            String self, Environment environment, MemberlistNode node, Runnable changed, Map<Kind, Attachment> own) {
+        this.loop = environment.loop();
+        this.exchange = node.pages();
+        this.certifiedNames = node::certifiedNames;
         this.changed = changed;
         this.own = own;
         this.limiter = new LogLimiter(loop);
+        this.cache = new PageCache(loop, this::usedPages);
+        this.tree = new RelayTree(self, environment.random());
+        this.searches = new VersionSearches(loop, node, tree, this);
         KINDS.forEach(kind -> published.put(kind, new NamedList<>(List.of(), Attached::member)));
     }
 
@@ -135,14 +179,31 @@ final class AttachmentTracker implements Pages.Store {
     }
 
     /** Replaces an attachment of this node. */
-    void provide(String self, Attachment attachment) {
+    void provide(Attachment attachment) {
         Map<Kind, Attachment> next = new HashMap<>(own);
-        next.put(attachment.kind(), attachment);
+        Attachment before = next.put(attachment.kind(), attachment);
         own = Map.copyOf(next);
-        Row row = rows.get(new Key(self, attachment.kind()));
+        if (before != null) {
+            retire(Version.of(before.kind(), before.root(), before.pages()::get), attachment.pages());
+        }
+        Row row = rows.get(new Key(tree.self(), attachment.kind()));
         if (row != null) {
             update(row);
         }
+    }
+
+    /** Keeps the pages of a replaced version for the members that are still fetching it, or name it as their base. */
+    private void retire(Version replaced, Map<Bytes, Page> successor) {
+        replaced.pages().forEach((fingerprint, page) -> {
+            if (!successor.containsKey(fingerprint)) {
+                cache.put(fingerprint, page);
+            }
+        });
+    }
+
+    /** See {@link VersionSearches#receive}. */
+    void receive(VersionMessage message) throws WireException {
+        searches.receive(message);
     }
 
     @Override
@@ -153,7 +214,44 @@ final class AttachmentTracker implements Pages.Store {
 
     @Override
     public boolean isKeptBy(String member) {
-        return rows.containsKey(new Key(member, Kind.METADATA)) || rows.containsKey(new Key(member, Kind.INSTANCES));
+        return RelayTree.relays(tree.member(member))
+                || rows.containsKey(new Key(member, Kind.METADATA))
+                || rows.containsKey(new Key(member, Kind.INSTANCES));
+    }
+
+    @Override
+    public @Nullable Page find(Bytes fingerprint) {
+        for (Attachment attachment : own.values()) {
+            Page page = attachment.pages().get(fingerprint);
+            if (page != null) {
+                return page;
+            }
+        }
+        return cache.get(fingerprint);
+    }
+
+    @Override
+    public void keep(String owner, Bytes fingerprint, Bytes page) {
+        cache.put(fingerprint, new Page(page, why -> reject(owner, why)));
+    }
+
+    @Override
+    public boolean isFull() {
+        return cache.isFull();
+    }
+
+    @Override
+    public Bytes baseFor(Version.Id version) {
+        Row row = rows.get(new Key(version.owner(), version.kind()));
+        return row == null ? Bytes.EMPTY : row.complete.root();
+    }
+
+    @Override
+    public void arrived(Version.Id version) {
+        Row row = rows.get(new Key(version.owner(), version.kind()));
+        if (row != null && row.state != State.COMPLETE) {
+            update(row);
+        }
     }
 
     /** Publishes the members together with their attachments. Returns whether anything has changed. */
@@ -164,9 +262,13 @@ final class AttachmentTracker implements Pages.Store {
             return false;
         }
         NamedList.changes(last == null ? List.of() : last.members().all(), members.all(), Member::name, this::follow);
-        List<Pages.Want> wants = new ArrayList<>();
+        tree.follow(members);
+        List<Row> wanting = new ArrayList<>();
         for (Row row : outdated) {
-            resolve(row, row.key.member.equals(self.name()), wants);
+            resolve(row);
+            if (row.nextRequest == null && !row.asked.equals(row.root) && mayFetch(row)) {
+                wanting.add(row);
+            }
         }
         outdated.clear();
         if (dropped > rows.size()) {
@@ -180,13 +282,14 @@ final class AttachmentTracker implements Pages.Store {
                 published(Kind.INSTANCES),
                 awaited > 0,
                 last != null && last.self() == self ? last.ownNames() : certifiedNames.apply(self.name()));
-        if (!wants.isEmpty()) {
-            exchange.fetch(wants);
+        if (!wanting.isEmpty()) {
+            fetch(wanting, last == null || last.members().all().size() == 1);
         }
         return true;
     }
 
     private void follow(@Nullable Member before, @Nullable Member now) {
+        tree.changed(before, now);
         for (Kind kind : KINDS) {
             Bytes root = now == null || now.status() == MemberStatus.LEFT ? null : kind.rootIn(now.tags());
             if (now != null && root != null) {
@@ -218,67 +321,121 @@ final class AttachmentTracker implements Pages.Store {
         Row row = rows.remove(key);
         if (row != null) {
             become(row, State.COMPLETE);
+            row.stopAsking();
             outdated.remove(row);
             published.put(key.kind, published(key.kind).without(key.member));
             dropped++;
         }
     }
 
-    private void resolve(Row row, boolean isSelf, List<Pages.Want> wants) {
-        Function<Bytes, @Nullable Page> here = part -> row.complete.getOrDefault(part, find(part));
-        Page first = here.apply(row.root);
-        List<Bytes> needed = new ArrayList<>(List.of(row.root));
-        if (first != null) {
-            needed.addAll(row.key.kind.parts(row.root, first.bytes()));
-        }
-        Map<Bytes, Page> found = new HashMap<>();
-        List<Bytes> missing = new ArrayList<>();
-        for (Bytes part : needed) {
-            Page page = here.apply(part);
-            if (page == null) {
-                missing.add(part);
-            } else {
-                found.put(part, page);
-            }
-        }
-        if (missing.isEmpty()) {
-            row.tags = row.member.tags();
-            row.pages = needed.stream().skip(1).distinct().map(found::get).toList();
-            row.complete = found;
+    private void resolve(Row row) {
+        Version announced = version(row, row.root);
+        if (announced.isComplete()) {
+            adopt(row, announced, row.member.tags());
+            row.sought.clear();
             become(row, State.COMPLETE);
         } else if (row.member.status() != MemberStatus.ALIVE) {
+            row.stopAsking();
             become(row, State.MISSING);
-        } else {
-            if (row.timer == null) {
-                become(row, State.AWAITED);
-            }
-            if (!isSelf && !cache.isFull()) {
-                missing.stream().filter(row.searched::add).forEach(part -> wants.add(want(row, part)));
-            }
+        } else if (adoptSought(row)) {
+            // Instances that are listed without their metadata must not be held back again.
+            become(row, row.state == State.MISSING ? State.MISSING : State.BEHIND);
+        } else if (row.timer == null) {
+            become(row, State.AWAITED);
         }
-        row.used.clear();
-        row.used.addAll(row.complete.keySet());
-        row.used.addAll(needed);
         Kind kind = row.key.kind;
         Set<String> names = kind == Kind.INSTANCES ? certifiedNames.apply(row.key.member) : null;
         published.put(kind, published(kind).with(new Attached(row.key.member, row.state, row.tags, row.pages, names)));
     }
 
-    private Pages.Want want(Row row, Bytes fingerprint) {
-        InetSocketAddress owner = row.member.address().socketAddress();
-        return new Pages.Want(fingerprint, owner, content -> {
-            row.searched.remove(fingerprint);
-            if (!content.isEmpty() && rows.get(row.key) == row) {
-                cache.put(fingerprint, new Page(content, why -> reject(owner, why)));
-                update(row);
+    /** Takes the latest version that was asked for and has arrived. Returns whether there is one. */
+    private boolean adoptSought(Row row) {
+        List<Bytes> roots = List.copyOf(row.sought.keySet());
+        for (int i = roots.size() - 1; i >= 0; i--) {
+            Version version = version(row, roots.get(i));
+            if (version.isComplete()) {
+                Map<String, String> tags = Objects.requireNonNull(row.sought.get(roots.get(i)));
+                roots.subList(0, i + 1).forEach(row.sought::remove);
+                adopt(row, version, tags);
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private void adopt(Row row, Version version, Map<String, String> tags) {
+        Version before = row.complete;
+        row.complete = version;
+        row.tags = tags;
+        row.pages = version.pages().values().stream()
+                .skip(row.key.kind == Kind.INSTANCES ? 1 : 0) // the index
+                .toList();
+        row.stopAsking();
+        retire(before, version.pages());
+    }
+
+    private Version version(Row row, Bytes root) {
+        return Version.of(row.key.kind, root, part -> row.complete.pages().getOrDefault(part, find(part)));
+    }
+
+    private boolean mayFetch(Row row) {
+        return row.state != State.COMPLETE
+                && row.member.status() == MemberStatus.ALIVE
+                && !row.key.member.equals(tree.self())
+                && !stopped
+                && !cache.isFull();
+    }
+
+    /**
+     * Begins to search for the announced versions.
+     *
+     * @param joining whether this node has just met the members: they have all pages, but may not know it well enough to answer a packet
+     */
+    private void fetch(List<Row> wanting, boolean joining) {
+        boolean many = wanting.stream().filter(row -> row.pages.isEmpty()).count() > MANY;
+        InetSocketAddress helper = joining || many ? exchange.anyMember() : null;
+        Map<Version.Id, List<InetSocketAddress>> together = new LinkedHashMap<>();
+        for (Row row : wanting) {
+            boolean direct = helper != null && row.pages.isEmpty();
+            if (direct) {
+                together.put(row.seek(), Stream.of(helper, row.owner()).distinct().toList());
+            } else {
+                searches.askParent(row.seek());
+            }
+            if (!direct || !many) {
+                askAgainLater(row, 1);
+            }
+        }
+        if (!together.isEmpty()) {
+            searches.download(together);
+        }
+    }
+
+    /** The parent, or a member above it, may be dead or slow. Turning to the owner instead would bring all their descendants to it. */
+    private void askAgainLater(Row row, int requests) {
+        row.nextRequest = loop.schedule(VersionSearches.RETRY.toNanos(), () -> {
+            row.nextRequest = null;
+            if (!mayFetch(row)) {
+                return;
+            }
+            if (requests < REQUESTS) {
+                askAgainLater(row, requests + 1);
+                searches.askAnyone(row.seek());
+            } else {
+                searches.download(Map.of(row.seek(), List.of()));
             }
         });
     }
 
     /** Called on any thread. The fingerprint shows that the owner has written the page, whichever member has sent it. */
-    private void reject(InetSocketAddress owner, WireException why) {
+    private void reject(String owner, WireException why) {
         try {
-            loop.execute(() -> exchange.rejected(owner, why));
+            loop.execute(() -> {
+                Member member = tree.member(owner);
+                if (member != null) {
+                    exchange.rejected(member.address().socketAddress(), why);
+                }
+            });
         } catch (RejectedExecutionException ended) {
             log.debug("The node ended before a malformed page was reported", why);
         }
@@ -292,12 +449,12 @@ final class AttachmentTracker implements Pages.Store {
             row.timer = null;
         }
         if (state != State.COMPLETE && row.member.status() == MemberStatus.ALIVE && !stopped) {
-            row.timer = loop.schedule((state == State.AWAITED ? AWAITED_FOR : REPEAT).toNanos(), () -> overdue(row));
+            row.timer = loop.schedule((state == State.MISSING ? REPEAT : AWAITED_FOR).toNanos(), () -> overdue(row));
         }
     }
 
     private void overdue(Row row) {
-        if (row.state == State.AWAITED) {
+        if (row.state != State.MISSING) {
             limiter.log(
                     "attachment",
                     row.key.kind,
@@ -308,6 +465,8 @@ final class AttachmentTracker implements Pages.Store {
                             cache.isFull()
                                     ? "All members together have more than " + (PageCache.MAX_BYTES >> 20) + " MB of it"
                                     : "Check that streams to " + row.member.address() + " can be opened"));
+        } else if (mayFetch(row)) {
+            searches.download(Map.of(row.seek(), List.of(row.owner())));
         }
         become(row, State.MISSING);
         update(row);
@@ -323,27 +482,27 @@ final class AttachmentTracker implements Pages.Store {
         Set<Bytes> used = new HashSet<>();
         for (Row row : rows.values()) {
             if (row.member.status() == MemberStatus.FAILED && !row.member.suspected() && cache.isHalfFull()) {
-                if (!row.used.isEmpty()) {
+                if (!row.complete.pages().isEmpty() || !row.sought.isEmpty()) {
                     row.forget();
                     become(row, State.MISSING);
                     Attached nothing = new Attached(row.key.member, row.state, row.tags, row.pages, Set.of());
                     published.put(row.key.kind, published(row.key.kind).with(nothing));
                 }
             } else {
-                used.addAll(row.used);
+                used.addAll(row.complete.pages().keySet());
+                used.addAll(beingFetched(row).pages().keySet());
             }
         }
         return used;
     }
 
-    private @Nullable Page find(Bytes fingerprint) {
-        for (Attachment attachment : own.values()) {
-            Page page = attachment.pages().get(fingerprint);
-            if (page != null) {
-                return page;
-            }
+    /** The latest version of which pages have arrived. Earlier ones are merely recent, so that one member cannot fill the cache. */
+    private Version beingFetched(Row row) {
+        Bytes latest = Bytes.EMPTY;
+        for (Bytes root : row.sought.keySet()) {
+            latest = find(root) == null ? latest : root;
         }
-        return cache.get(fingerprint);
+        return version(row, latest);
     }
 
     private NamedList<Attached> published(Kind kind) {
@@ -352,6 +511,9 @@ final class AttachmentTracker implements Pages.Store {
 
     void stop() {
         stopped = true;
+        searches.stop();
+        cache.stop();
+        rows.values().forEach(Row::stopAsking);
         rows.values().forEach(row -> become(row, row.state == State.COMPLETE ? State.COMPLETE : State.MISSING));
     }
 }

@@ -1,7 +1,10 @@
 package io.gossip.serf;
 
+import io.gossip.runtime.EventLoop;
+import io.gossip.runtime.Timer;
 import io.gossip.serf.internal.Page;
 import io.gossip.wire.Bytes;
+import java.time.Duration;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -9,7 +12,7 @@ import java.util.Set;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** The pages that this node has fetched, by their fingerprints. Only used on the event loop. */
+/** The pages that this node has fetched or has replaced, by their fingerprints. Only used on the event loop. */
 final class PageCache {
 
     /** The most bytes of all pages. Beyond it, nothing is fetched. */
@@ -18,36 +21,55 @@ final class PageCache {
     /** Pages that no member refers to are kept up to about this size, because a service that was withdrawn often returns. */
     static final int SPARE_BYTES = 1 << 19;
 
+    /** For this time, members may still be fetching a version that has been replaced. */
+    static final Duration RECENT = VersionSearches.PATIENCE;
+
+    /** Recent pages that no member refers to are kept up to about this size, which exceeds the largest list of instances. */
+    static final int RECENT_BYTES = 8 << 20;
+
     /** Counted for each page, so that small ones are limited too. */
     private static final int OVERHEAD = 128;
 
+    private record Entry(Page page, long putAt) {
+        int size() {
+            return page.bytes().length() + OVERHEAD;
+        }
+    }
+
+    private final EventLoop loop;
     private final Supplier<Set<Bytes>> used;
-    private final Map<Bytes, Page> pages = new LinkedHashMap<>();
+
+    /** The oldest first. */
+    private final Map<Bytes, Entry> pages = new LinkedHashMap<>();
+
     private long bytes;
     private long nextSweep = SPARE_BYTES;
+    private @Nullable Timer laterSweep;
+    private boolean stopped;
 
     /** @param used the fingerprints of the pages that members refer to; asked rarely */
-    PageCache(Supplier<Set<Bytes>> used) {
+    PageCache(EventLoop loop, Supplier<Set<Bytes>> used) {
+        this.loop = loop;
         this.used = used;
     }
 
     @Nullable
     Page get(Bytes fingerprint) {
-        return pages.get(fingerprint);
+        Entry entry = pages.get(fingerprint);
+        return entry == null ? null : entry.page;
     }
 
-    /** Keeps a page, unless those in use leave no room for it. */
+    /** Keeps a page, unless those in use leave no room for it. One that is here already becomes recent again. */
     void put(Bytes fingerprint, Page page) {
-        int size = size(page);
-        if (pages.containsKey(fingerprint)) {
-            return;
-        }
-        if (bytes + size > nextSweep) {
+        Entry known = pages.remove(fingerprint);
+        Entry entry = new Entry(known == null ? page : known.page, loop.nanoTime());
+        bytes -= known == null ? 0 : known.size();
+        if (bytes + entry.size() > nextSweep) {
             sweep();
         }
-        if (bytes + size <= MAX_BYTES) {
-            pages.put(fingerprint, page);
-            bytes += size;
+        if (bytes + entry.size() <= MAX_BYTES) {
+            pages.put(fingerprint, entry);
+            bytes += entry.size();
         }
     }
 
@@ -67,22 +89,32 @@ final class PageCache {
     void sweep() {
         Set<Bytes> inUse = used.get();
         long spare = 0;
-        for (Map.Entry<Bytes, Page> page : pages.entrySet()) {
-            spare += inUse.contains(page.getKey()) ? 0 : size(page.getValue());
+        for (Map.Entry<Bytes, Entry> page : pages.entrySet()) {
+            spare += inUse.contains(page.getKey()) ? 0 : page.getValue().size();
         }
-        Iterator<Map.Entry<Bytes, Page>> each = pages.entrySet().iterator();
-        while (spare > 0 && (spare > SPARE_BYTES / 2 || bytes > MAX_BYTES - SPARE_BYTES)) {
-            Map.Entry<Bytes, Page> page = each.next();
-            if (!inUse.contains(page.getKey())) {
-                spare -= size(page.getValue());
-                bytes -= size(page.getValue());
+        long now = loop.nanoTime();
+        for (Iterator<Map.Entry<Bytes, Entry>> each = pages.entrySet().iterator(); each.hasNext(); ) {
+            Map.Entry<Bytes, Entry> page = each.next();
+            int room = now - page.getValue().putAt < RECENT.toNanos() ? RECENT_BYTES : SPARE_BYTES / 2;
+            if (!inUse.contains(page.getKey()) && (spare > room || bytes > MAX_BYTES - SPARE_BYTES)) {
+                spare -= page.getValue().size();
+                bytes -= page.getValue().size();
                 each.remove();
             }
         }
         nextSweep = Math.min(MAX_BYTES, bytes + SPARE_BYTES / 2);
+        if (spare > SPARE_BYTES / 2 && laterSweep == null && !stopped) {
+            laterSweep = loop.schedule(RECENT.toNanos(), () -> {
+                laterSweep = null;
+                sweep();
+            });
+        }
     }
 
-    private static int size(Page page) {
-        return page.bytes().length() + OVERHEAD;
+    void stop() {
+        stopped = true;
+        if (laterSweep != null) {
+            laterSweep.cancel();
+        }
     }
 }

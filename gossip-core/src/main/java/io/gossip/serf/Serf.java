@@ -9,7 +9,6 @@ import io.gossip.memberlist.JoinResult;
 import io.gossip.memberlist.MemberlistMetrics;
 import io.gossip.memberlist.MemberlistNode;
 import io.gossip.memberlist.Warning;
-import io.gossip.memberlist.internal.Pages;
 import io.gossip.runtime.Dispatcher;
 import io.gossip.runtime.EventLoop;
 import io.gossip.runtime.Inbox;
@@ -78,10 +77,10 @@ public final class Serf implements AutoCloseable {
             this.node = new SerfNode(
                     config, environment, MemberlistNode.NOBODY, metrics, members, outbox, listeners, this::ask);
             this.watch = node.memberlist().watchProcesses();
-            Pages pages = node.memberlist().pages();
-            this.tracker =
-                    new AttachmentTracker(loop, pages, node.memberlist()::certifiedNames, outbox::changed, attached);
-            pages.serve(tracker);
+            this.tracker = new AttachmentTracker(
+                    members.selfName(), environment, node.memberlist(), outbox::changed, attached);
+            node.memberlist().pages().serve(tracker);
+            node.passAttachmentsTo(tracker::receive);
             this.inbox = new Inbox(environment.loop(), outbox, done -> {
                 tracker.stop();
                 join.over().complete(null);
@@ -194,7 +193,7 @@ public final class Serf implements AutoCloseable {
             Set<String> gone = Set.copyOf(removed);
             return submit((engine, promise) -> {
                 engine.changeTags(newValues, gone, promise);
-                engine.tracker.provide(engine.members.selfName(), attachment);
+                engine.tracker.provide(attachment);
             });
         }
     }

@@ -48,6 +48,7 @@ final class SerfDelegate implements NodeDelegate {
     private boolean joining;
 
     private boolean replays;
+    private VersionMessage.Receiver attachments = message -> {};
 
     /**
      * Creates the delegate of one node.
@@ -87,6 +88,10 @@ final class SerfDelegate implements NodeDelegate {
     /** Lets this node get the events that were sent before it joins. */
     void replayEvents() {
         replays = true;
+    }
+
+    void passAttachmentsTo(VersionMessage.Receiver receiver) {
+        attachments = receiver;
     }
 
     boolean hasJoined() {
@@ -133,6 +138,8 @@ final class SerfDelegate implements NodeDelegate {
             } else {
                 direct.confirmed(receipt);
             }
+        } else if (message instanceof VersionMessage version) {
+            attachments.receive(version);
         }
     }
 

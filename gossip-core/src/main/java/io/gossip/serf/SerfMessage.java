@@ -15,7 +15,7 @@ import java.nio.ByteBuffer;
  * <p>Lamport times are unsigned 64-bit numbers.
  */
 sealed interface SerfMessage
-        permits JoinIntent, LeaveIntent, UserEventMessage, QueryMessage, QueryResponse, Relay, Batch, BatchReceipt {
+        permits JoinIntent, LeaveIntent, UserEventMessage, QueryMessage, QueryResponse, Relay, Batch, BatchReceipt, VersionMessage {
 
     /** Most bytes of a node's name. */
     int MAX_NAME = WireLimits.DEFAULTS.nameBytes();
@@ -53,6 +53,7 @@ sealed interface SerfMessage
             case Relay.TYPE -> Relay.read(reader, body);
             case Batch.TYPE -> Batch.read(reader, limit);
             case BatchReceipt.TYPE -> BatchReceipt.read(reader);
+            case VersionMessage.REQUEST, VersionMessage.ANSWER -> VersionMessage.read(message.at(0), reader, limit);
             default -> throw new WireException(Reason.UNKNOWN_TYPE, "unknown type " + (message.at(0) & 0xFF));
         };
     }

@@ -333,6 +333,11 @@ public final class SerfNode {
         return outgoingQueries;
     }
 
+    /** Sets who handles the messages about attachments. Without one, they are ignored. */
+    void passAttachmentsTo(VersionMessage.Receiver receiver) {
+        delegate.passAttachmentsTo(receiver);
+    }
+
     /** Compares what the members know. */
     Views views() {
         return views;

@@ -120,6 +120,7 @@ class AttachmentsTest {
         void afterAFailedFetchTheTagsAreUsedUntilALaterOneSucceeds() {
             try (RecordedLog log = new RecordedLog()) {
                 cluster.net.blockStreams(at(1), at(2));
+                cluster.net.blockStreams(at(1), at(3));
                 offer(a, Map.of("large", FIRST, "zone", "z"));
                 pass();
                 assertThat(caller.member("a").orElseThrow().tags())
@@ -146,6 +147,7 @@ class AttachmentsTest {
             offer(a, Map.of("large", FIRST, "gossip-unhealthy", "true"));
             pass();
             cluster.net.blockStreams(at(1), at(2));
+            cluster.net.blockStreams(at(1), at(3));
 
             offer(a, Map.of("large", SECOND, "weight", "0"));
             pass();
@@ -243,6 +245,7 @@ class AttachmentsTest {
             cluster.startLikeGo("go", 4, 1);
             cluster.time.advance(Duration.ofSeconds(2));
             cluster.net.blockStreams(at(1), at(2));
+            cluster.net.blockStreams(at(1), at(3));
             AtomicLong toGo = new AtomicLong();
             cluster.net.onStream(piece -> toGo.addAndGet(piece.to().equals(at(4)) ? 1 : 0));
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.memberlist.internal.Pages;
 import io.gossip.serf.internal.Page;
+import io.gossip.virtual.VirtualTime;
 import io.gossip.wire.Bytes;
 import java.nio.ByteBuffer;
 import java.util.HashSet;
@@ -17,16 +18,37 @@ class PageCacheTest {
     private static final int TOO_MANY = PageCache.MAX_BYTES / Pages.MAX_BYTES + 100;
 
     private final Set<Bytes> used = new HashSet<>();
-    private final PageCache cache = new PageCache(() -> used);
+    private final VirtualTime time = new VirtualTime();
+    private final PageCache cache = new PageCache(time.eventLoop(), () -> used);
 
     @Test
     void keepsPagesInUseAndTheLatestOfTheOthers() {
         used.add(name(0));
         IntStream.range(0, 1_000).forEach(i -> cache.put(name(i), new Page(FULL_PAGE)));
+        time.advance(PageCache.RECENT.multipliedBy(2));
 
         assertThat(cache.get(name(0))).isNotNull();
         assertThat(cache.get(name(999))).isNotNull();
         assertThat(keptBytes()).isLessThanOrEqualTo(PageCache.SPARE_BYTES + Pages.MAX_BYTES);
+    }
+
+    @Test
+    void keepsRecentPagesUpToALimitOfTheirOwn() {
+        IntStream.range(0, 1_000).forEach(i -> cache.put(name(i), new Page(FULL_PAGE)));
+
+        assertThat(keptBytes())
+                .isBetween(PageCache.RECENT_BYTES * 9L / 10, (long) PageCache.RECENT_BYTES + PageCache.SPARE_BYTES);
+    }
+
+    @Test
+    void aPageThatIsPutAgainIsRecentAgain() {
+        IntStream.range(0, 100).forEach(i -> cache.put(name(i), new Page(FULL_PAGE)));
+        time.advance(PageCache.RECENT.dividedBy(2));
+        IntStream.range(0, 50).forEach(i -> cache.put(name(i), new Page(FULL_PAGE)));
+        time.advance(PageCache.RECENT.dividedBy(2));
+
+        assertThat(cache.get(name(0))).isNotNull();
+        assertThat(cache.get(name(50))).isNull();
     }
 
     @Test

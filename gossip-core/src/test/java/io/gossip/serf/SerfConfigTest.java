@@ -44,7 +44,7 @@ class SerfConfigTest {
                 .delegateVersions(new DelegateVersions(0, 9, 9))
                 .build();
         assertThat(SerfConfig.builder(other).build().memberlist().versions())
-                .isEqualTo(new Versions(1, 5, 2, 2, 13, 5));
+                .isEqualTo(new Versions(1, 5, 2, 2, 29, 5));
     }
 
     @Test

@@ -3,10 +3,13 @@ package io.gossip.serf;
 import static io.gossip.serf.Vectors.ascii;
 import static io.gossip.serf.Vectors.hex;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import io.gossip.serf.internal.Attachment.Kind;
 import io.gossip.wire.Bytes;
 import io.gossip.wire.WireException;
+import java.util.Collections;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -94,6 +97,29 @@ class SerfMessageTest {
         BatchReceipt receipt = new BatchReceipt("n2", 7, 3);
         assertThat(hex(receipt.encode())).isEqualTo("4183a446726f6da26e32a64e756d62657207a64f6c6465737403");
         assertThat(SerfMessage.decode(receipt.encode())).isEqualTo(receipt);
+    }
+
+    @Test
+    void writesAndReadsMessagesAboutAttachments() throws WireException {
+        Version.Id id = new Version.Id("n1", Kind.METADATA, ascii("0123456789abcdef"));
+        VersionMessage answer = new VersionMessage(VersionMessage.ANSWER, "n2", id, Bytes.EMPTY, List.of(ascii("x")));
+        assertThat(hex(answer.encode()))
+                .isEqualTo("4386a442617365a0a446726f6da26e32a54f776e6572a26e31a5506167657391a178"
+                        + "a4526f6f74b030313233343536373839616263646566a3546167af676f737369702d6d65746164617461");
+        assertThat(SerfMessage.decode(answer.encode())).isEqualTo(answer);
+    }
+
+    @Test
+    void refusesMessagesAboutAttachmentsWithoutARootOrWithTooManyPages() {
+        Version.Id id = new Version.Id("n1", Kind.METADATA, ascii("0123456789abcdef"));
+        Version.Id shortRoot = new Version.Id("n1", Kind.METADATA, ascii("0"));
+        List<Bytes> tooMany = Collections.nCopies(PageDeltas.MAX_PAGES + 1, ascii("x"));
+
+        for (VersionMessage message : List.of(
+                new VersionMessage(VersionMessage.REQUEST, "n2", shortRoot, Bytes.EMPTY, List.of()),
+                new VersionMessage(VersionMessage.ANSWER, "n2", id, Bytes.EMPTY, tooMany))) {
+            assertThatThrownBy(() -> SerfMessage.decode(message.encode())).isInstanceOf(WireException.class);
+        }
     }
 
     static Stream<Arguments> read() {

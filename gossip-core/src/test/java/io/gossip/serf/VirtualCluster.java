@@ -15,6 +15,7 @@ import io.gossip.virtual.VirtualTime;
 import io.gossip.virtual.VirtualTransport;
 import io.gossip.wire.Address;
 import io.gossip.wire.Bytes;
+import io.gossip.wire.FramingConfig;
 import io.gossip.wire.Message.Alive;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -24,6 +25,8 @@ import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 
@@ -97,6 +100,44 @@ final class VirtualCluster {
                                 MemberlistMetrics.NONE)::start);
         time.runUntilIdle();
         return received;
+    }
+
+    /** A member that announces the versions of the release, which reads batches but passes no attachments on. */
+    MemberlistNode startLikeReleased(
+            String name, int number, int seedNumber, Supplier<Bytes> tags, Consumer<Bytes> received) {
+        NodeDelegate delegate = new NodeDelegate() {
+            @Override
+            public Bytes meta() {
+                return tags.get();
+            }
+
+            @Override
+            public void messageReceived(Bytes message) {
+                received.accept(message);
+            }
+        };
+        MemberlistConfig config = MemberlistConfig.lan(name)
+                .delegateVersions(new DelegateVersions(2, 13, 5))
+                .seeds(List.of("10.0.0." + seedNumber))
+                .build();
+        Environment environment = environment(name, "10.0.0." + number);
+        MemberlistNode node = new MemberlistNode(
+                config, environment, CompositeDelegate.none().withNode(delegate), MemberlistMetrics.NONE);
+        environment.loop().execute(node::start);
+        time.runUntilIdle();
+        return node;
+    }
+
+    /** A node whose messages a test can read on the network. */
+    Serf startUncompressed(String name, int number, int seedNumber) {
+        MemberlistConfig config = MemberlistConfig.lan(name)
+                .seeds(List.of("10.0.0." + seedNumber))
+                .framing(FramingConfig.plain().withCompression(false))
+                .build();
+        CompletableFuture<Serf> started = Serf.start(
+                SerfConfig.builder(config).build(), environment(name, "10.0.0." + number), metrics, List.of());
+        time.runUntilIdle();
+        return started.join();
     }
 
     /** A seed that lists many members like the given one. They do not exist. */

@@ -9,6 +9,7 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.List;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /** Exchanges pages, which are pieces of content that are named by their fingerprint. Only used on the event loop. */
 public interface Pages {
@@ -34,19 +35,10 @@ public interface Pages {
          * Whether a member is known to keep the pages of others, and to answer requests for them.
          *
          * @param member the member's name
-         * @return false for Go nodes and older nodes
+         * @return false for Go nodes, and for older nodes without an attachment
          */
         boolean isKeptBy(String member);
     }
-
-    /**
-     * A page to fetch.
-     *
-     * @param fingerprint names the page
-     * @param owner the member that refers to it
-     * @param then receives the page, or no bytes if it was not found; may be called immediately
-     */
-    record Want(Bytes fingerprint, InetSocketAddress owner, Consumer<Bytes> then) {}
 
     /**
      * Answers the requests of other nodes from now on.
@@ -56,11 +48,31 @@ public interface Pages {
     void serve(Store store);
 
     /**
-     * Searches for pages, for a limited time.
+     * Notes that a page is needed. From the next {@link #fetch} on, it is searched for during a limited time.
      *
-     * @param wants the pages; one that is being searched for is not requested again
+     * @param fingerprint names the page
+     * @param sources the nodes to ask first, in this order, after those of earlier calls; random members follow
      */
-    void fetch(List<Want> wants);
+    void want(Bytes fingerprint, List<InetSocketAddress> sources);
+
+    /**
+     * Waits for a page.
+     *
+     * @param fingerprint names the page
+     * @param then receives the page, or no bytes if it was not found; immediately unless it is wanted. Pages that it wants need no fetch
+     */
+    void await(Bytes fingerprint, Consumer<Bytes> then);
+
+    /** Requests the pages that are wanted, over streams. */
+    void fetch();
+
+    /**
+     * Chooses a member that may have any page.
+     *
+     * @return a random one; null if there is none
+     */
+    @Nullable
+    InetSocketAddress anyMember();
 
     /**
      * Counts a malformed page as dropped input, and logs it at a limited rate.

@@ -29,6 +29,9 @@ public record Attached(
         /** It is being fetched. */
         AWAITED,
 
+        /** It is being fetched, and an earlier one has just arrived. */
+        BEHIND,
+
         /** It did not arrive in time, or the member is gone. */
         MISSING
     }
