@@ -33,7 +33,7 @@ import java.util.concurrent.TimeUnit;
 public final class ChangeCost {
 
     private static final int INSTANCES = 4_000;
-    private static final int CHANGES = 40;
+    private static final int CHANGES = 20;
     private static final long PAUSE_MILLIS = 250;
 
     /** As many random characters as no packet has room for. */

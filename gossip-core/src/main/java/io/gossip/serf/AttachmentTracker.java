@@ -164,6 +164,13 @@ final class AttachmentTracker implements Pages.Store, VersionSearches.Store {
         KINDS.forEach(kind -> published.put(kind, new NamedList<>(List.of(), Attached::member)));
     }
 
+    /** Whether tags differ in more than their attachments. Otherwise gossip spreads them, so that the cost does not grow with the cluster. */
+    static boolean differInMore(Map<String, String> before, Map<String, String> now) {
+        return Stream.concat(before.keySet().stream(), now.keySet().stream())
+                .filter(tag -> KINDS.stream().noneMatch(kind -> kind.tag().equals(tag)))
+                .anyMatch(tag -> !Objects.equals(before.get(tag), now.get(tag)));
+    }
+
     /** The last published state. May be called once this node has announced itself. */
     Snapshot<Member> snapshot() {
         Snapshot<Member> current = snapshot;

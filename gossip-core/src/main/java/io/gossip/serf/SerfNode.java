@@ -441,6 +441,11 @@ public final class SerfNode {
      * @param done called when the other members should know them
      */
     public void setTags(Bytes encoded, Runnable done) {
+        setTags(encoded, true, done);
+    }
+
+    /** @param direct whether each member is sent a packet of its own, besides the gossip */
+    void setTags(Bytes encoded, boolean direct, Runnable done) {
         if (encoded.equals(tags)) {
             done.run();
             return;
@@ -450,7 +455,9 @@ public final class SerfNode {
         try {
             memberlist.updateMeta(config.broadcastTimeout(), done);
             views.announced(memberlist.metrics());
-            ownNews.announce(memberlist);
+            if (direct) {
+                ownNews.announce(memberlist);
+            }
         } catch (ConfigurationException e) {
             tags = before;
             throw e;

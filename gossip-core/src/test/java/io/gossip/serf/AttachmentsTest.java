@@ -329,6 +329,23 @@ class AttachmentsTest {
         }
 
         @Test
+        void aChangeEncodesAFewPagesAndGivesTheSameListAsAFirstOffer() {
+            List<ProxiedInstance> all = new ArrayList<>(instances(2_000));
+            long whole = Allocation.of(() -> new ProxiedInstances(a).offer(all));
+            atA.offer(all);
+
+            long change = Allocation.of(() -> {
+                all.set(700, instance(700, "DOWN", all.get(700).version() + 1, 300));
+                atA.offer(all);
+            });
+            atB.offer(all);
+            pass();
+
+            assertThat(change).isLessThan(whole / 4);
+            assertThat(a.self().tags()).isEqualTo(b.self().tags());
+        }
+
+        @Test
         void theCopyWithTheHighestVersionCounts() {
             atA.offer(List.of(instance(1, "UP", 1, 0), instance(2, "DOWN", 1, 0)));
             atB.offer(List.of(instance(1, "DOWN", 2, 0), instance(2, "UP", 2, 0)));

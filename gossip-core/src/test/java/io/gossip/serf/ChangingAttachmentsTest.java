@@ -24,6 +24,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -89,6 +90,22 @@ class ChangingAttachmentsTest {
             keepChanging(10, LARGE);
 
             assertThat(streams).filteredOn(at(owner)::equals).hasSize(10 * RelayTree.CHILDREN);
+        }
+
+        @Test
+        void theOwnerDoesNotSendAPacketToEachMember() {
+            form(60, 100);
+            cluster.time.advance(Duration.ofSeconds(10));
+            Set<InetSocketAddress> receivers = new HashSet<>();
+            cluster.net.onPacket(packet -> {
+                if (isOn(packet.from(), owner)) {
+                    receivers.add(packet.to());
+                }
+            });
+
+            keepChanging(1, SMALL);
+
+            assertThat(receivers).hasSizeLessThan(25);
         }
 
         @Test

@@ -92,8 +92,7 @@ final class Agents {
         long bytes = 0;
         for (ProxiedInstance proxied : all) {
             try {
-                cluster.check(proxied);
-                bytes += proxied.bytes();
+                bytes += cluster.check(proxied);
                 if (allowed.size() == ProxiedInstances.MAX_INSTANCES || bytes > ProxiedInstances.MAX_BYTES) {
                     throw new IllegalArgumentException("there are too many");
                 }

@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -50,10 +51,26 @@ public final class ProxiedInstances {
 
     private static final Function<Page, List<ProxiedInstance>> DECODER = ProxiedInstances::decode;
 
-    private final Attachments<Member> attachments;
+    /** A page and its fingerprint, and what it contains. */
+    private record Written(List<ProxiedInstance> instances, Map.Entry<Bytes, Page> page) {}
 
     /**
-     * Creates a view of one node. It has no state of its own.
+     * An offer, so that the next one encodes just what has changed. By identity, because hashing an instance costs as much as encoding it.
+     *
+     * @param pages by their first instances
+     */
+    private record Offered(
+            IdentityHashMap<ProxiedInstance, Integer> lengths, IdentityHashMap<ProxiedInstance, Written> pages) {
+        Offered(int instances) {
+            this(new IdentityHashMap<>(instances), new IdentityHashMap<>());
+        }
+    }
+
+    private final Attachments<Member> attachments;
+    private volatile Offered last = new Offered(0);
+
+    /**
+     * Creates a view of one node. Offers are cheaper if they go through the same object.
      *
      * @param serf the node
      */
@@ -65,25 +82,23 @@ public final class ProxiedInstances {
      * Checks that this node can offer an instance.
      *
      * @param instance the instance
+     * @return its {@linkplain ProxiedInstance#bytes bytes}
      * @throws IllegalArgumentException if it is too large, or names are verified and this node's certificate does not cover its service
      */
-    public void check(ProxiedInstance instance) {
-        checked(instance);
-    }
-
-    private Bytes checked(ProxiedInstance instance) {
+    public int check(ProxiedInstance instance) {
         Set<String> names = attachments.current().ownNames();
         if (!covers(names, instance)) {
             throw new IllegalArgumentException("the service '" + Printable.of(instance.service())
                     + "' cannot be offered by a node whose certificate is for " + names);
         }
-        Bytes encoded = instance.encode();
-        requireAtMost(MAX_INSTANCE_BYTES, encoded.length(), "bytes in one instance");
-        return encoded;
+        Integer known = last.lengths.get(instance);
+        int length = known != null ? known : instance.bytes();
+        requireAtMost(MAX_INSTANCE_BYTES, length, "bytes in one instance");
+        return length;
     }
 
     /**
-     * Replaces all instances that this node offers for others. Encodes them on the caller's thread.
+     * Replaces all instances that this node offers for others. Encodes the pages that change on the caller's thread.
      *
      * @param all in any order
      * @return completes when the other members should know of the change
@@ -98,33 +113,48 @@ public final class ProxiedInstances {
                         + "' has two instances with the id '" + Printable.of(instance.id()) + "'");
             }
         }
-        Attachment attachment = Attachment.ofInstances(pages(sorted));
+        Attachment attachment = Attachment.ofInstancePages(pages(sorted));
         return all.isEmpty()
                 ? attachments.changeTags(Map.of(), attachment.asTag().keySet(), attachment)
                 : attachments.changeTags(attachment.asTag(), Set.of(), attachment);
     }
 
     /** Pages end at certain ids and not after a certain number, so that a change leaves the following pages as they are. */
-    private List<Bytes> pages(Set<ProxiedInstance> sorted) {
-        List<Bytes> pages = new ArrayList<>();
-        WireOutput page = new WireOutput(Pages.MAX_BYTES);
+    private List<Map.Entry<Bytes, Page>> pages(Set<ProxiedInstance> sorted) {
+        Offered next = new Offered(sorted.size());
+        List<List<ProxiedInstance>> pages = new ArrayList<>();
+        int used = 0;
         int earlyEnds = 0;
         int total = 0;
         for (ProxiedInstance instance : sorted) {
-            Bytes encoded = checked(instance);
-            total += encoded.length();
-            boolean full = page.length() + encoded.length() > Pages.MAX_BYTES;
-            if (full || (page.length() > 0 && beginsPage(instance) && earlyEnds++ < MOST_EARLY_ENDS)) {
-                pages.add(page.toBytes());
-                page.truncate(0);
+            int length = check(instance);
+            next.lengths.put(instance, length);
+            total += length;
+            boolean full = used + length > Pages.MAX_BYTES;
+            if (pages.isEmpty() || full || (beginsPage(instance) && earlyEnds++ < MOST_EARLY_ENDS)) {
+                pages.add(new ArrayList<>());
+                used = 0;
             }
-            page.put(encoded);
+            pages.get(pages.size() - 1).add(instance);
+            used += length;
         }
         requireAtMost(MAX_BYTES, total, "bytes in all instances");
-        if (page.length() > 0) {
-            pages.add(page.toBytes());
+        List<Map.Entry<Bytes, Page>> parts = new ArrayList<>();
+        for (List<ProxiedInstance> instances : pages) {
+            Written known = last.pages.get(instances.get(0));
+            Written written = known != null && known.instances.equals(instances) ? known : write(instances);
+            next.pages.put(instances.get(0), written);
+            parts.add(written.page);
         }
-        return pages;
+        last = next;
+        return parts;
+    }
+
+    private static Written write(List<ProxiedInstance> instances) {
+        WireOutput out = new WireOutput(Pages.MAX_BYTES);
+        instances.forEach(instance -> out.put(instance.encode()));
+        Bytes page = out.toBytes();
+        return new Written(instances, Map.entry(Pages.fingerprintOf(page), new Page(page)));
     }
 
     private static boolean beginsPage(ProxiedInstance instance) {

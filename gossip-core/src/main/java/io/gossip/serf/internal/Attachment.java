@@ -100,12 +100,23 @@ public record Attachment(Kind kind, Bytes root, Map<Bytes, Page> pages) {
      * @return the attachment
      */
     public static Attachment ofInstances(List<Bytes> parts) {
+        return ofInstancePages(parts.stream()
+                .map(part -> Map.entry(Pages.fingerprintOf(part), new Page(part)))
+                .toList());
+    }
+
+    /**
+     * An attachment with instances, of pages whose fingerprints are known.
+     *
+     * @param parts as for {@link #ofInstances}, each after its fingerprint
+     * @return the attachment
+     */
+    public static Attachment ofInstancePages(List<Map.Entry<Bytes, Page>> parts) {
         Map<Bytes, Page> pages = new HashMap<>();
         WireOutput index = new WireOutput(parts.size() * Pages.FINGERPRINT_BYTES);
-        for (Bytes part : parts) {
-            Bytes fingerprint = Pages.fingerprintOf(part);
-            pages.put(fingerprint, new Page(part));
-            index.put(fingerprint);
+        for (Map.Entry<Bytes, Page> part : parts) {
+            pages.put(part.getKey(), part.getValue());
+            index.put(part.getKey());
         }
         Page first = new Page(index.toBytes());
         Bytes root = Pages.fingerprintOf(first.bytes());
