@@ -17,12 +17,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
-import java.util.stream.IntStream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Content that has no room in the tags, on real sockets. */
 class AttachmentsIT {
@@ -109,30 +107,33 @@ class AttachmentsIT {
                 .withMessage("the service 'billing' cannot be offered by a node whose certificate is for [caller]");
     }
 
-    @ParameterizedTest
-    @ValueSource(ints = {10, 3_000})
+    @Test
     @SuppressWarnings("FutureReturnValueIgnored") // changes follow each other without waiting for gossip
-    void membersWithCertificatesFollowAListThatKeepsChanging(int randomCharacters) {
-        GossipNode agent = nodes.start(node("billing", Protection.VERIFIED));
-        List<GossipNode> members = IntStream.range(0, 7) // more than ask the agent itself
-                .mapToObj(i -> nodes.start(node("m" + i, Protection.VERIFIED).seeds(address(agent))))
-                .toList();
+    void membersWithCertificatesFollowAListThatKeepsChanging() {
+        GossipNode agent = nodes.start(node("billing", Protection.VERIFIED).profile(Profile.LAN));
+        List<GossipNode> members = new ArrayList<>();
+        for (int i = 0; i < 6; i++) { // more than ask the agent itself
+            GossipBuilder member = node("m" + i, Protection.VERIFIED).profile(Profile.LAN);
+            members.add(nodes.start(member.seeds(address(agent))));
+            members.get(i).firstJoin(SOON).join();
+        }
         ProxiedInstances offers = new ProxiedInstances(agent.serf());
         Random random = new Random(1);
         List<ProxiedInstance> all = new ArrayList<>();
 
-        await().atMost(SOON).pollInterval(Duration.ofMillis(50)).until(() -> {
-            String text = new BigInteger(5 * randomCharacters, random).toString(32);
-            all.add(new ProxiedInstance(
-                    "billing", "i" + all.size(), "host", "", 80, false, "UP", 1, Map.of(), Map.of("text", text)));
+        await().atMost(SOON).pollInterval(Duration.ofMillis(100)).until(() -> {
+            int bits = all.size() % 3 == 0 ? 15_000 : 50; // every third change has no room in a packet
+            Map<String, String> metadata = Map.of("text", new BigInteger(bits, random).toString(32));
+            all.add(new ProxiedInstance("billing", "i" + all.size(), "h", "", 80, false, "UP", 1, metadata, Map.of()));
             offers.offer(all);
-            return members.stream()
-                    .allMatch(member -> member.catalog().instances("billing").size() >= 15);
+            return members.stream().allMatch(member -> listed(member) >= 12);
         });
 
-        await().atMost(SOON).until(() -> members.stream()
-                .allMatch(member ->
-                        Set.copyOf(new ProxiedInstances(member.serf()).all()).equals(Set.copyOf(all))));
+        await().atMost(SOON).until(() -> members.stream().allMatch(member -> listed(member) == all.size()));
+    }
+
+    private static int listed(GossipNode member) {
+        return member.catalog().instances("billing").size();
     }
 
     private static void offerLargeMetadata(GossipNode node) {

@@ -405,7 +405,8 @@ final class AttachmentTracker implements Pages.Store, VersionSearches.Store {
         for (Row row : wanting) {
             boolean direct = helper != null && row.pages.isEmpty();
             if (direct) {
-                together.put(row.seek(), Stream.of(helper, row.owner()).distinct().toList());
+                together.put(
+                        row.seek(), Stream.of(helper, row.owner()).distinct().toList());
             } else {
                 searches.askParent(row.seek());
             }

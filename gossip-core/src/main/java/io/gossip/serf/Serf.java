@@ -122,7 +122,8 @@ public final class Serf implements AutoCloseable {
 
         private void replaceTags(Map<String, String> next, Promises.Promise<Void> promise) {
             Map<String, String> fitting = ReportTags.dropIfTooLarge(next);
-            node.setTags(Tags.encode(fitting), AttachmentTracker.differInMore(tags, fitting), () -> promise.complete(null));
+            node.setTags(
+                    Tags.encode(fitting), AttachmentTracker.differInMore(tags, fitting), () -> promise.complete(null));
             tags = fitting;
         }
 

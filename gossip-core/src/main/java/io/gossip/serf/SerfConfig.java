@@ -28,7 +28,8 @@ import org.jspecify.annotations.Nullable;
 public final class SerfConfig {
 
     /** Serf protocol versions: accepts 2 to 5, uses 5. */
-    static final DelegateVersions PROTOCOL = new DelegateVersions(2, 5 + Batch.VERSION_FLAG + VersionMessage.VERSION_FLAG, 5);
+    static final DelegateVersions PROTOCOL =
+            new DelegateVersions(2, 5 + Batch.VERSION_FLAG + VersionMessage.VERSION_FLAG, 5);
 
     private static final int MAX_RING = 1 << 20;
 

@@ -15,7 +15,15 @@ import java.nio.ByteBuffer;
  * <p>Lamport times are unsigned 64-bit numbers.
  */
 sealed interface SerfMessage
-        permits JoinIntent, LeaveIntent, UserEventMessage, QueryMessage, QueryResponse, Relay, Batch, BatchReceipt, VersionMessage {
+        permits JoinIntent,
+                LeaveIntent,
+                UserEventMessage,
+                QueryMessage,
+                QueryResponse,
+                Relay,
+                Batch,
+                BatchReceipt,
+                VersionMessage {
 
     /** Most bytes of a node's name. */
     int MAX_NAME = WireLimits.DEFAULTS.nameBytes();
