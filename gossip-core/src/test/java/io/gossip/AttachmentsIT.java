@@ -108,7 +108,6 @@ class AttachmentsIT {
     }
 
     @Test
-    @SuppressWarnings("FutureReturnValueIgnored") // changes follow each other without waiting for gossip
     void membersWithCertificatesFollowAListThatKeepsChanging() {
         GossipNode agent = nodes.start(node("billing", Protection.VERIFIED).profile(Profile.LAN));
         List<GossipNode> members = new ArrayList<>();

@@ -41,7 +41,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** How the versions of an attachment reach the members while it keeps changing (serf protocol reference, section 3.13). */
-@SuppressWarnings("FutureReturnValueIgnored") // the tests let time pass instead
 class ChangingAttachmentsTest {
 
     private static final Duration PACE = Duration.ofMillis(250);
