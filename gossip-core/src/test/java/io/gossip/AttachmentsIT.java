@@ -10,9 +10,12 @@ import io.gossip.discovery.internal.LargeMetadata;
 import io.gossip.discovery.internal.ProxiedInstance;
 import io.gossip.discovery.internal.ProxiedInstances;
 import io.gossip.testing.Authority;
+import java.math.BigInteger;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
 import java.util.Set;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
@@ -102,6 +105,34 @@ class AttachmentsIT {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> strict.check(instance("billing")))
                 .withMessage("the service 'billing' cannot be offered by a node whose certificate is for [caller]");
+    }
+
+    @Test
+    void membersWithCertificatesFollowAListThatKeepsChanging() {
+        GossipNode agent = nodes.start(node("billing", Protection.VERIFIED).profile(Profile.LAN));
+        List<GossipNode> members = new ArrayList<>();
+        for (int i = 0; i < 6; i++) { // more than ask the agent itself
+            GossipBuilder member = node("m" + i, Protection.VERIFIED).profile(Profile.LAN);
+            members.add(nodes.start(member.seeds(address(agent))));
+            members.get(i).firstJoin(SOON).join();
+        }
+        ProxiedInstances offers = new ProxiedInstances(agent.serf());
+        Random random = new Random(1);
+        List<ProxiedInstance> all = new ArrayList<>();
+
+        await().atMost(SOON).pollInterval(Duration.ofMillis(100)).until(() -> {
+            int bits = all.size() % 3 == 0 ? 15_000 : 50; // every third change has no room in a packet
+            Map<String, String> metadata = Map.of("text", new BigInteger(bits, random).toString(32));
+            all.add(new ProxiedInstance("billing", "i" + all.size(), "h", "", 80, false, "UP", 1, metadata, Map.of()));
+            offers.offer(all);
+            return members.stream().allMatch(member -> listed(member) >= 12);
+        });
+
+        await().atMost(SOON).until(() -> members.stream().allMatch(member -> listed(member) == all.size()));
+    }
+
+    private static int listed(GossipNode member) {
+        return member.catalog().instances("billing").size();
     }
 
     private static void offerLargeMetadata(GossipNode node) {

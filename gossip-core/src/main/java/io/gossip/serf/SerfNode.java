@@ -339,6 +339,11 @@ public final class SerfNode {
         return outgoingQueries;
     }
 
+    /** Sets who handles the messages about attachments. Without one, they are ignored. */
+    void passAttachmentsTo(VersionMessage.Receiver receiver) {
+        delegate.passAttachmentsTo(receiver);
+    }
+
     /** Compares what the members know. */
     Views views() {
         return views;
@@ -443,6 +448,11 @@ public final class SerfNode {
      * @param done called when the other members should know them
      */
     public void setTags(Bytes encoded, Runnable done) {
+        setTags(encoded, true, done);
+    }
+
+    /** @param direct whether each member is sent a packet of its own, besides the gossip */
+    void setTags(Bytes encoded, boolean direct, Runnable done) {
         if (encoded.equals(tags)) {
             done.run();
             return;
@@ -452,7 +462,9 @@ public final class SerfNode {
         try {
             memberlist.updateMeta(config.broadcastTimeout(), done);
             views.announced(memberlist.metrics());
-            ownNews.announce(memberlist);
+            if (direct) {
+                ownNews.announce(memberlist);
+            }
         } catch (ConfigurationException e) {
             tags = before;
             throw e;
