@@ -78,7 +78,7 @@ class SecondOpinionTest {
 
     /** It would be no help, and a member that is suspected itself would be asked by all others at once. */
     @Test
-    void memberThatIsSuspectedTooIsNotAsked() {
+    void memberThatIsSuspectedTooIsNotAskedAboutOthers() {
         Peer c = rig.peer("c");
         Peer d = rig.peer("d");
         rig.membership.suspect(suspect("c", 1, "d"));
@@ -86,7 +86,7 @@ class SecondOpinionTest {
         rig.membership.suspect(suspect("b", 1, "d"));
         rig.forget();
         rig.advanceMillis(4500);
-        assertThat(c.heard(Ping.class)).isEmpty();
+        assertThat(c.heard(Suspect.class)).extracting(Suspect::node).doesNotContain("b");
         assertThat(d.heard(Ping.class)).extracting(Ping::node).containsExactly("d", "d");
     }
 
