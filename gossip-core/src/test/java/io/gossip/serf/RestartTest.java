@@ -269,7 +269,7 @@ class RestartTest {
         kill("c");
         assertThat(lostSince("c")).contains(since);
 
-        Instant longAgo = since.minus(Duration.ofHours(72));
+        Instant longAgo = since.minus(Duration.ofDays(3));
         Files.writeString(folder.resolve("c"), "# lost since: " + longAgo.getEpochSecond() + " b\n", APPEND);
         c = start("c", 3);
         cluster.time.advance(Duration.ofMinutes(1));
