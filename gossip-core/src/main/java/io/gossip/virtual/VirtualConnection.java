@@ -64,6 +64,7 @@ final class VirtualConnection implements Connection, Holdable {
             acceptor.connectionRefused(remote);
             abort();
         } else if (open && acceptor != null) {
+            owner.loop().work(owner.streamCost());
             owner.streamAccepted(remote);
             inbound = true;
             handler = acceptor.connectionAccepted(this);
@@ -72,6 +73,7 @@ final class VirtualConnection implements Connection, Holdable {
 
     void opened() {
         if (open && handler != null) {
+            owner.loop().work(owner.streamCost());
             handler.opened(this);
         }
     }

@@ -4,6 +4,7 @@ import io.gossip.runtime.EventLoop;
 import io.gossip.runtime.StallListener;
 import io.gossip.runtime.Timer;
 import io.gossip.runtime.TimerQueue;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -26,6 +27,9 @@ public final class VirtualEventLoop implements EventLoop {
     private long clockSetAtNanos;
     private long clockThenNanos;
     private int clockDriftPpm;
+    private int clockStops;
+    private long clockStoppedAtNanos;
+    private Duration calendarAhead = Duration.ZERO;
     private long inputCostNanos;
     private long freeAtNanos;
     private long lateSinceNanos;
@@ -44,14 +48,14 @@ public final class VirtualEventLoop implements EventLoop {
 
     @Override
     public long nanoTime() {
-        long passed = time.nanoTime() - clockSetAtNanos;
+        long passed = clockStops > 0 ? 0 : time.nanoTime() - clockSetAtNanos;
         return clockThenNanos + (clockDriftPpm == 0 ? passed : (long) (passed * clockRate()));
     }
 
-    /** The virtual time, counted from 1970. */
+    /** The virtual time, counted from 1970, unless it has {@linkplain #jumpCalendar jumped}. */
     @Override
     public Instant calendarTime() {
-        return Instant.EPOCH.plusNanos(nanoTime());
+        return Instant.EPOCH.plusNanos(nanoTime()).plus(calendarAhead);
     }
 
     @Override
@@ -111,6 +115,48 @@ public final class VirtualEventLoop implements EventLoop {
     public void resume() {
         pauses = Math.max(0, pauses - 1);
         pump(0);
+    }
+
+    /**
+     * Whether the event loop is paused or suspended.
+     *
+     * @return false after the last pause has ended
+     */
+    public boolean isPaused() {
+        return pauses > 0;
+    }
+
+    /**
+     * Pauses the event loop and stops the clock of its timers, as when Linux is suspended. No timer is overdue afterwards, so only the time
+     * of day shows the pause. Suspensions may overlap.
+     */
+    public void suspend() {
+        clockThenNanos = nanoTime();
+        if (clockStops++ == 0) {
+            clockStoppedAtNanos = time.nanoTime();
+        }
+        pause();
+    }
+
+    /** Ends one suspension. */
+    public void wake() {
+        if (clockStops == 0) {
+            return;
+        }
+        if (--clockStops == 0) {
+            clockSetAtNanos = time.nanoTime();
+            jumpCalendar(Duration.ofNanos(clockSetAtNanos - clockStoppedAtNanos));
+        }
+        resume();
+    }
+
+    /**
+     * Changes the time of day. Timers are not affected.
+     *
+     * @param by negative to set it back
+     */
+    public void jumpCalendar(Duration by) {
+        calendarAhead = calendarAhead.plus(by);
     }
 
     /**
@@ -187,6 +233,11 @@ public final class VirtualEventLoop implements EventLoop {
             freeAtNanos = time.nanoTime() + inputCostNanos;
             task.run();
         });
+    }
+
+    /** Makes the current task take longer, so that further ones wait. */
+    void work(long nanos) {
+        freeAtNanos = (isBusy() ? freeAtNanos : time.nanoTime()) + nanos;
     }
 
     /** Runs a task later, even if the node is disconnected from the network by then. */

@@ -45,6 +45,7 @@ public final class VirtualTransport implements Transport {
     private int maxStreamsPerSource = Integer.MAX_VALUE;
     private int streams;
     private long streamBytes;
+    private long streamCostNanos;
     private boolean reading;
     private boolean closed;
     private boolean certified;
@@ -73,6 +74,29 @@ public final class VirtualTransport implements Transport {
      */
     public int openConnections() {
         return connections.size();
+    }
+
+    /** Resets all open streams at once, as when a proxy in front of the node restarts. Both ends are notified. */
+    public void breakStreams() {
+        List.copyOf(connections).forEach(VirtualConnection::abort);
+    }
+
+    /**
+     * Sets how long the event loop is busy with each stream that it opens or accepts, as with a TLS handshake.
+     *
+     * @param nanos nanoseconds, zero or more; initially zero
+     */
+    public void streamCost(long nanos) {
+        streamCostNanos = nanos;
+    }
+
+    /**
+     * How long the event loop is busy with each stream that it opens or accepts.
+     *
+     * @return nanoseconds, zero or more
+     */
+    public long streamCost() {
+        return streamCostNanos;
     }
 
     /**
@@ -281,7 +305,7 @@ public final class VirtualTransport implements Transport {
         if (!closed) {
             closed = true;
             network.unbind(this);
-            List.copyOf(connections).forEach(VirtualConnection::abort);
+            breakStreams();
         }
         later(whenClosed);
     }

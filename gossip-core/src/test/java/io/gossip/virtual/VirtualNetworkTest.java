@@ -67,6 +67,29 @@ class VirtualNetworkTest {
     }
 
     @Test
+    void bothEndsNoticeWhenAllStreamsOfAHostBreak() {
+        b.start(new Recorder("b"));
+        a.connect(b.localAddress(), Duration.ofSeconds(1).toNanos(), new Recorder("a"));
+        time.advance(Duration.ofMillis(10));
+        b.breakStreams();
+        time.advance(Duration.ofMillis(10));
+        assertThat(seen).containsExactly("a opened", "b closed IOException", "a closed IOException");
+        assertThat(a.openConnections() + b.openConnections()).isZero();
+    }
+
+    @Test
+    void streamsWithACostAreOpenedOneAfterAnother() {
+        b.start(new Recorder("b"));
+        a.streamCost(Duration.ofMillis(100).toNanos());
+        a.connect(b.localAddress(), Duration.ofSeconds(1).toNanos(), new Recorder("first"));
+        a.connect(b.localAddress(), Duration.ofSeconds(1).toNanos(), new Recorder("second"));
+        time.advance(Duration.ofMillis(101));
+        assertThat(seen).containsExactly("first opened");
+        time.advance(Duration.ofMillis(1));
+        assertThat(seen).containsExactly("first opened", "second opened");
+    }
+
+    @Test
     void reportsEachStreamWriteAsAWhole() {
         b.start(new Recorder("b"));
         net.setSegmentSize(3);
