@@ -34,6 +34,7 @@ public final class Host {
     private final int index;
     private final List<Life> lives = new ArrayList<>();
     private InetSocketAddress address;
+    private int moves;
     private @Nullable Life life;
 
     Host(Simulation simulation, int index) {
@@ -73,10 +74,8 @@ public final class Host {
      * @throws IllegalStateException if a process is running
      */
     public Life start(String name, List<Host> seeds, UnaryOperator<MemberlistConfigBuilder> adjust) {
-        if (life != null) {
-            throw new IllegalStateException("a process is running on " + this);
-        }
-        MemberlistConfigBuilder settings = simulation.settings(name).seeds(addresses(seeds));
+        requireNoProcess();
+        MemberlistConfigBuilder settings = simulation.settings(name).seeds(simulation.seeds(seeds));
         Life started = new Life(
                 simulation, this, lives.size() + 1, adjust.apply(settings).build());
         lives.add(started);
@@ -104,7 +103,11 @@ public final class Host {
     public void powerOff() {
         Life victim = current();
         life = null;
-        simulation.network().kill(address);
+        if (simulation.network().isBound(address)) {
+            simulation.network().kill(address);
+        } else {
+            victim.loop().stop(); // it is shutting down, and has released its address
+        }
         simulation.ended(victim);
     }
 
@@ -145,11 +148,28 @@ public final class Host {
 
     /** Gives this machine another, unused address for its next process. */
     public void move() {
+        requireNoProcess();
+        address = addressOf(FIRST_NET + ++moves % NETS, index);
+    }
+
+    /**
+     * Exchanges the addresses of two machines for their next processes, as when addresses come from a pool.
+     *
+     * @param other the other machine
+     * @throws IllegalStateException if a process is running on one of them
+     */
+    public void swapAddresses(Host other) {
+        requireNoProcess();
+        other.requireNoProcess();
+        InetSocketAddress mine = address;
+        address = other.address;
+        other.address = mine;
+    }
+
+    private void requireNoProcess() {
         if (life != null) {
             throw new IllegalStateException("a process is running on " + this);
         }
-        int net = address.getAddress().getAddress()[0];
-        address = addressOf(FIRST_NET + (net + 1 - FIRST_NET) % NETS, index);
     }
 
     /** {@return the running process, if there is one} */

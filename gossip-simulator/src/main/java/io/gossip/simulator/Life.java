@@ -13,6 +13,7 @@ import io.gossip.memberlist.UserBroadcasts;
 import io.gossip.serf.Query;
 import io.gossip.serf.SerfNode;
 import io.gossip.serf.UserEvent;
+import io.gossip.simulator.internal.Pod;
 import io.gossip.virtual.DirectDispatcher;
 import io.gossip.virtual.VirtualEventLoop;
 import io.gossip.virtual.VirtualTransport;
@@ -39,7 +40,8 @@ public final class Life {
     private final int number;
     private final MemberlistConfig config;
     private final VirtualTransport transport;
-    private final MemberlistNode node;
+    private final @Nullable MemberlistNode node;
+    private final @Nullable Pod pod;
     private final @Nullable SerfNode serf;
     private final @Nullable VirtualApplication application;
     private final List<UserEvent> userEvents = new ArrayList<>();
@@ -79,7 +81,15 @@ public final class Life {
                 .serf()
                 .map(settings -> SerfNode.watched(settings.apply(config), environment, events(), userEvents::add))
                 .orElse(null);
-        this.node = serf == null ? membership(environment) : serf.memberlist();
+        this.pod = simulation
+                .pods()
+                .map(pods -> new Pod(pods, host.name() + "#" + number, host.index(), config, environment))
+                .orElse(null);
+        if (pod != null) {
+            this.node = null;
+        } else {
+            this.node = serf == null ? membership(environment) : serf.memberlist();
+        }
     }
 
     private MemberlistNode membership(Environment environment) {
@@ -98,12 +108,15 @@ public final class Life {
     }
 
     void begin() {
-        loop().run(serf == null ? node::start : serf::start);
-        simulation.stepped(loop());
+        if (pod == null) {
+            loop().run(serf == null ? node()::start : serf::start);
+            simulation.stepped(loop());
+        }
     }
 
     void end() {
         application().ifPresent(running -> running.dispatcher().stop());
+        pod().ifPresent(Pod::end);
     }
 
     /**
@@ -115,7 +128,7 @@ public final class Life {
         List<String> addresses = Host.addresses(seeds);
         loop().execute(() -> {
             if (serf == null) {
-                node.join(addresses, result -> joined = result);
+                node().join(addresses, result -> joined = result);
             } else {
                 serf.join(addresses, result -> joined = result);
             }
@@ -129,12 +142,12 @@ public final class Life {
      * @return the announced metadata
      */
     public Bytes updateMeta(Bytes newMeta) {
-        int longest = node.longestMeta();
+        int longest = node().longestMeta();
         Bytes announced = newMeta.length() <= longest ? newMeta : Bytes.of(Arrays.copyOf(newMeta.toArray(), longest));
         meta = announced;
         loop().execute(() -> {
             if (serf == null) {
-                node.updateMeta(META_TIMEOUT, () -> {});
+                node().updateMeta(META_TIMEOUT, () -> {});
             } else {
                 serf.setTags(announced, () -> {});
             }
@@ -152,7 +165,7 @@ public final class Life {
     public void broadcast(int count, int bytes, RandomGenerator random) {
         long seed = random.nextLong();
         loop().execute(() -> {
-            UserBroadcasts queue = broadcasts == null ? new UserBroadcasts(node) : broadcasts;
+            UserBroadcasts queue = broadcasts == null ? new UserBroadcasts(node()) : broadcasts;
             broadcasts = queue;
             RandomGenerator content = new SplittableRandom(seed);
             broadcastsMade += count;
@@ -230,10 +243,14 @@ public final class Life {
      * @param done called when the leave has been announced, or after the timeout
      */
     public void leave(Duration timeout, Runnable done) {
+        if (pod != null) {
+            pod.leave(done);
+            return;
+        }
         loop().execute(() -> {
             ending = true;
             if (serf == null) {
-                node.leave(timeout, done);
+                node().leave(timeout, done);
             } else {
                 serf.leave(done);
             }
@@ -244,8 +261,10 @@ public final class Life {
     void shutdown(Runnable done) {
         ending = true;
         openQueries.clear(); // a node that shuts down ends them without a result
-        if (serf == null) {
-            node.shutdown(done);
+        if (pod != null) {
+            pod.shutdown(done);
+        } else if (serf == null) {
+            node().shutdown(done);
         } else {
             serf.shutdown(done);
         }
@@ -259,7 +278,16 @@ public final class Life {
     /** {@return the node, whose methods must be called on {@link #loop()}} */
     @Internal
     public MemberlistNode node() {
+        if (node == null) {
+            throw new IllegalStateException(this + " is a pod, whose node can only be seen from outside");
+        }
         return node;
+    }
+
+    /** {@return the application that owns the node, if this simulation has pods; there is no {@link #node()} then} */
+    @Internal
+    public Optional<Pod> pod() {
+        return Optional.ofNullable(pod);
     }
 
     /** {@return the Serf layer, if this simulation has one; its methods must be called on {@link #loop()}} */

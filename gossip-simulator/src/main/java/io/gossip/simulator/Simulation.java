@@ -1,5 +1,6 @@
 package io.gossip.simulator;
 
+import io.gossip.internal.Internal;
 import io.gossip.memberlist.MemberlistConfig;
 import io.gossip.memberlist.MemberlistConfigBuilder;
 import io.gossip.memberlist.Node;
@@ -7,6 +8,7 @@ import io.gossip.runtime.Subscription;
 import io.gossip.serf.SerfConfig;
 import io.gossip.simulator.SimulationListener.Kind;
 import io.gossip.simulator.faults.Fault;
+import io.gossip.simulator.internal.Pods;
 import io.gossip.transport.Resolver;
 import io.gossip.virtual.VirtualEventLoop;
 import io.gossip.virtual.VirtualNetwork;
@@ -58,6 +60,7 @@ public final class Simulation {
     private final long startNanos = time.nanoTime();
     private final List<Host> hosts = new ArrayList<>();
     private @Nullable Function<MemberlistConfig, SerfConfig> serf;
+    private @Nullable Pods pods;
     private final Map<VirtualEventLoop, Life> lives = new HashMap<>();
     private final List<SimulationListener> listeners = new CopyOnWriteArrayList<>();
     private final List<UnaryOperator<MemberlistConfigBuilder>> rollOuts = new CopyOnWriteArrayList<>();
@@ -151,6 +154,18 @@ public final class Simulation {
             throw new IllegalStateException("nodes have either an application or Serf");
         }
         serf = settings;
+    }
+
+    /**
+     * Makes pods of all processes, which find each other through one host name. Call this before the first start, and instead of
+     * {@link #withSerf}.
+     *
+     * @return what they offer
+     */
+    @Internal
+    public Pods withPods() {
+        pods = new Pods(time);
+        return pods;
     }
 
     /** {@return a new host without a process} */
@@ -430,6 +445,23 @@ public final class Simulation {
         return Optional.ofNullable(serf);
     }
 
+    Optional<Pods> pods() {
+        return Optional.ofNullable(pods);
+    }
+
+    /** The seeds in the settings of a process that is to join through these hosts. */
+    List<String> seeds(List<Host> through) {
+        return pods == null ? Host.addresses(through) : List.of(Pods.SEED);
+    }
+
+    private void nameSeeds() {
+        if (pods != null) {
+            List<Host> first =
+                    running().stream().limit(Pods.SEEDS).map(Life::host).toList();
+            network.name(Pods.SEED, Host.addresses(first).toArray(String[]::new));
+        }
+    }
+
     boolean hasApplications() {
         return applications;
     }
@@ -439,6 +471,7 @@ public final class Simulation {
             tell(listener -> listener.strangerBegun(life));
         } else {
             lives.put(life.loop(), life);
+            nameSeeds();
             tell(listener -> listener.begun(life));
         }
     }
@@ -446,6 +479,7 @@ public final class Simulation {
     void ended(Life life) {
         life.end();
         if (lives.remove(life.loop()) != null) {
+            nameSeeds();
             tell(listener -> listener.ended(life));
         }
     }

@@ -1,7 +1,9 @@
 package io.gossip.serf;
 
 import io.gossip.memberlist.Node;
+import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicReference;
 import net.bytebuddy.asm.Advice;
 
 /** The code that mutants run before methods of the Serf layer; it is copied into these methods. */
@@ -81,6 +83,30 @@ public final class SerfAdvice {
         @Advice.OnMethodEnter
         static void enter(@Advice.Argument(value = 0, readOnly = false) long nowNanos) {
             nowNanos += 10_000_000_000L;
+        }
+    }
+
+    /** S35: takes a member that has left for a live one, but not one that is leaving. */
+    public static final class Haunted {
+        @Advice.OnMethodEnter
+        static void enter(@Advice.Argument(value = 0, readOnly = false) Member member) {
+            if (member.status() == MemberStatus.LEFT) {
+                member = new Member(member.name(), member.address(), member.tags(), MemberStatus.ALIVE, member.versions(), member.incarnation());
+            }
+        }
+    }
+
+    /** L19: reads the instances of an agent from the first list that had any. */
+    public static final class Outdated {
+        /** Each mutant loads this class anew. */
+        public static final AtomicReference<Object> FIRST = new AtomicReference<>();
+
+        @Advice.OnMethodExit
+        static void exit(@Advice.Return(readOnly = false) List<?> instances) {
+            if (!instances.isEmpty()) {
+                FIRST.compareAndSet(null, instances);
+                instances = (List<?>) FIRST.get();
+            }
         }
     }
 }

@@ -6,14 +6,17 @@ import io.gossip.simulator.Host;
 import io.gossip.simulator.Simulation;
 import io.gossip.simulator.Trace;
 import io.gossip.simulator.check.Agreement;
+import io.gossip.simulator.check.CatalogRules;
 import io.gossip.simulator.check.Checker;
 import io.gossip.simulator.check.Liveness;
 import io.gossip.simulator.check.ViolatedError;
 import io.gossip.simulator.faults.FaultScript;
+import io.gossip.simulator.faults.TimedFault;
 import io.gossip.wire.Bytes;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 
 /**
@@ -34,6 +37,22 @@ public record ChaosRun(long seed, int nodes, FaultScript script, ChaosSettings s
     private static final Duration BEGINNING = Duration.ofMinutes(10);
 
     /**
+     * Checks that the faults fit the settings.
+     *
+     * @param seed makes the run repeatable
+     * @param nodes number of nodes at the start
+     * @param script the faults
+     * @param settings the settings of the nodes
+     */
+    public ChaosRun {
+        for (TimedFault timed : script.faults()) {
+            if (settings.catalogs() && !PodFaults.fits(timed.fault())) {
+                throw new IllegalArgumentException("'" + timed.fault() + "' does not work with catalogs");
+            }
+        }
+    }
+
+    /**
      * {@return a random run, which is the same for the same arguments}
      *
      * @param seed determines the number of nodes, the faults and the settings
@@ -42,10 +61,29 @@ public record ChaosRun(long seed, int nodes, FaultScript script, ChaosSettings s
      */
     public static ChaosRun drawn(long seed, int most, Duration length) {
         RandomGenerator random = new Chance(seed).stream("chaos");
-        // Small clusters take less time, and have more special cases.
-        int nodes = 3 + (int) ((most - 2) * StrictMath.pow(random.nextDouble(), 2));
+        int nodes = nodes(random, most);
         FaultScript script = new ChaosGenerator().script(random, nodes, length);
         return new ChaosRun(seed, nodes, script, ChaosSettings.drawn(seed, script));
+    }
+
+    /**
+     * {@return a random run with catalogs, which has a past and outages during which more goes wrong}
+     *
+     * @param seed determines the number of nodes and the faults
+     * @param most maximum number of nodes, 3 or more
+     * @param length how long a short outage lasts at most; the past and long outages take up to ten times as long
+     */
+    public static ChaosRun drawnWithCatalogs(long seed, int most, Duration length) {
+        RandomGenerator random = new Chance(seed).stream("catalogs");
+        int nodes = nodes(random, most);
+        FaultScript script = new Story(random, nodes, length).script();
+        boolean atOnce = script.faults().get(0).at().isZero();
+        return new ChaosRun(seed, nodes, script, ChaosSettings.ofPods(script, atOnce));
+    }
+
+    /** Small clusters take less time, and have more special cases. */
+    private static int nodes(RandomGenerator random, int most) {
+        return 3 + (int) ((most - 2) * StrictMath.pow(random.nextDouble(), 2));
     }
 
     /**
@@ -102,8 +140,11 @@ public record ChaosRun(long seed, int nodes, FaultScript script, ChaosSettings s
             simulation.withSerf(ChaosSettings::serf);
         }
         Snapshots snapshots = settings.snapshots() ? new Snapshots(simulation, checker) : null;
+        List<Duration> recoveries = new ArrayList<>();
         try {
-            if (begin(simulation, checker)) {
+            if (settings.catalogs()) {
+                runPods(simulation, checker, recoveries::add);
+            } else if (begin(simulation, checker)) {
                 Subscription agent = settings.serf() ? Agent.begin(simulation) : () -> {};
                 Subscription trouble = script.schedule(simulation);
                 simulation.advance(script.length());
@@ -133,7 +174,24 @@ public record ChaosRun(long seed, int nodes, FaultScript script, ChaosSettings s
                 trace.hash(),
                 checker.steps(),
                 simulation.elapsed(),
-                Duration.ofNanos(System.nanoTime() - begin));
+                Duration.ofNanos(System.nanoTime() - begin),
+                List.copyOf(recoveries));
+    }
+
+    private void runPods(Simulation simulation, Checker checker, Consumer<Duration> recovered) {
+        Duration probeInterval = settings.of("any").build().probing().interval();
+        CatalogRules rules =
+                CatalogRules.of(simulation, checker, probeInterval, PodFaults::isNormal, recovered);
+        for (int i = 0; i < nodes; i++) {
+            simulation.addHost().start();
+        }
+        if (!settings.atOnce()) {
+            rules.awaitBeginning();
+        }
+        Subscription trouble = script.schedule(simulation);
+        simulation.advance(script.length());
+        trouble.close();
+        rules.awaitEnd();
     }
 
     /** Starts the nodes, and waits until they know each other, unless the faults are to begin at once. */

@@ -28,6 +28,7 @@ import java.util.random.RandomGenerator;
  * @param applications how many calls can wait for the application on each node; zero means that there is none
  * @param serf whether Serf runs on each node; then there is no application
  * @param drills what is done to the recovered cluster, in this order
+ * @param catalogs whether each node belongs to a pod, and the rules about catalogs are checked instead of all others
  */
 public record ChaosSettings(
         Profile profile,
@@ -40,7 +41,8 @@ public record ChaosSettings(
         boolean atOnce,
         int applications,
         boolean serf,
-        List<Drill> drills) {
+        List<Drill> drills,
+        boolean catalogs) {
 
     private static final int DRILLS = 2;
 
@@ -73,12 +75,44 @@ public record ChaosSettings(
      * @param applications how many calls can wait for the application on each node; zero means that there is none
      * @param serf whether Serf runs on each node; then there is no application
      * @param drills what is done to the recovered cluster, in this order
+     * @param catalogs whether each node belongs to a pod; then there are no applications and drills, and {@code serf} is false
      */
     public ChaosSettings {
         if (serf && applications > 0) {
             throw new IllegalArgumentException("either applications or serf can run on the nodes");
         }
+        if (catalogs && (serf || applications > 0 || !drills.isEmpty())) {
+            throw new IllegalArgumentException("a run with catalogs cannot have applications, serf or drills");
+        }
         drills = List.copyOf(drills);
+    }
+
+    /**
+     * Settings without catalogs.
+     *
+     * @param profile the intervals and timeouts
+     * @param encrypted whether packets and streams are encrypted
+     * @param label the cluster's label, or empty
+     * @param compressed whether messages are compressed
+     * @param packetSize the maximum size of a packet in bytes
+     * @param reclaim how long a name is reserved for the address of a dead node; zero means until the node is removed
+     * @param streams how many incoming streams a node has open at once; zero means the default
+     * @param atOnce whether the faults begin when the nodes start, not when all nodes know each other
+     * @param applications how many calls can wait for the application on each node; zero means that there is none
+     * @param serf whether Serf runs on each node; then there is no application
+     * @param drills what is done to the recovered cluster, in this order
+     */
+    public ChaosSettings(
+            Profile profile, boolean encrypted, String label, boolean compressed, int packetSize, Duration reclaim, int streams,
+            boolean atOnce, int applications, boolean serf, List<Drill> drills) {
+        this(profile, encrypted, label, compressed, packetSize, reclaim, streams, atOnce, applications, serf, drills, false);
+    }
+
+    /** The defaults of production, for which the deadlines of the catalogs are published. */
+    static ChaosSettings ofPods(FaultScript script, boolean atOnce) {
+        Duration reclaim = MemberlistConfig.lan("any").build().admission().deadNodeReclaim();
+        return new ChaosSettings(
+                Profile.LAN, script.needsEncryption(), "", false, 1400, reclaim, 0, atOnce, 0, false, List.of(), true);
     }
 
     /**
@@ -163,7 +197,8 @@ public record ChaosSettings(
                 atOnce,
                 applications,
                 serf,
-                others);
+                others,
+                catalogs);
     }
 
     /**

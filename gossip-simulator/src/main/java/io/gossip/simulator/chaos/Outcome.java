@@ -17,6 +17,7 @@ import java.util.stream.Collectors;
  * @param events number of events that processes handled
  * @param virtualTime length of the run
  * @param realTime how long it took to simulate it
+ * @param recoveries in a run with catalogs, how long it took after faults until all of them were right
  */
 public record Outcome(
         ChaosRun run,
@@ -25,7 +26,23 @@ public record Outcome(
         long traceHash,
         long events,
         Duration virtualTime,
-        Duration realTime) {
+        Duration realTime,
+        List<Duration> recoveries) {
+
+    /**
+     * The result of a run without catalogs.
+     *
+     * @param run the run
+     * @param violations the violated rules; empty if the run is good
+     * @param coverage how often everything happened
+     * @param traceHash a hash of all events
+     * @param events number of events that processes handled
+     * @param virtualTime length of the run
+     * @param realTime how long it took to simulate it
+     */
+    public Outcome(ChaosRun run, List<Violation> violations, Coverage coverage, long traceHash, long events, Duration virtualTime, Duration realTime) {
+        this(run, violations, coverage, traceHash, events, virtualTime, realTime, List.of());
+    }
 
     /** {@return whether no rule was violated} */
     public boolean isGood() {

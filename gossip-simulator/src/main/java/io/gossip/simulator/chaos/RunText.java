@@ -23,11 +23,11 @@ final class RunText {
 
     private static final String FORM = "seed <number>, nodes <number>, profile lan|local|wan|hasty [, encrypted] [,"
             + " label <text>] [, compressed], packet <bytes> [, reclaim <time>] [, streams <number>] [, at once] [,"
-            + " applications <number> | , serf] [, drills <drill> ...]: [<fault>; ...]";
+            + " applications <number> | , serf | , catalogs] [, drills <drill> ...]: [<fault>; ...]";
 
     /** The first word of each part. */
     static final List<String> PARTS =
-            List.of("seed nodes profile encrypted label compressed packet reclaim streams at applications serf drills"
+            List.of("seed nodes profile encrypted label compressed packet reclaim streams at applications serf catalogs drills"
                     .split(" "));
 
     private final Map<String, String> parts = new LinkedHashMap<>();
@@ -54,6 +54,7 @@ final class RunText {
                 + (settings.atOnce() ? ", at once" : "")
                 + (settings.applications() == 0 ? "" : ", applications " + settings.applications())
                 + (settings.serf() ? ", serf" : "")
+                + (settings.catalogs() ? ", catalogs" : "")
                 + (settings.drills().isEmpty() ? "" : ", drills " + names(" ", settings.drills()))
                 + ": " + run.script();
     }
@@ -87,7 +88,8 @@ final class RunText {
                 is("at", "once"),
                 Integer.parseInt(parts.getOrDefault("applications", "0")),
                 is("serf", ""),
-                drills(parts.getOrDefault("drills", "")));
+                drills(parts.getOrDefault("drills", "")),
+                is("catalogs", ""));
         PARTS.forEach(parts::remove);
         if (!parts.isEmpty()) {
             throw new IllegalArgumentException("'" + parts.keySet().iterator().next() + "' is unknown");

@@ -99,6 +99,12 @@ public final class Checker implements SimulationListener {
                         .collect(Collectors.joining("+"));
     }
 
+    /** Records a violation, and returns the error that ends the run. */
+    ViolatedError violated(String property, String who, String expected, String seen) {
+        report(property, who, expected, seen);
+        return new ViolatedError(violations.get(0));
+    }
+
     void count(String what) {
         coverage.count(what);
     }
@@ -109,6 +115,9 @@ public final class Checker implements SimulationListener {
 
     @Override
     public void begun(Life life) {
+        if (life.pod().isPresent()) {
+            return; // there is no looking into its node; see CatalogRules
+        }
         Witness witness = history.begun(life);
         processRules.put(
                 witness,
@@ -188,10 +197,10 @@ public final class Checker implements SimulationListener {
     @Override
     public void stepped(Life life) {
         Witness witness = history.witness(life);
+        steps++;
         if (witness == null) {
             return;
         }
-        steps++;
         Step step = witness.step();
         if (step.after().knownNodes() < witness.beliefs().size()) {
             forget(witness);

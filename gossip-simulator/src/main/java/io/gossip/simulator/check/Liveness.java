@@ -39,7 +39,9 @@ public enum Liveness {
     /** Restarts of the only seed. */
     L17("a restarted seed knows all members within two seconds of the first probe", "lone seed"),
     /** Events at the start. */
-    L18("a user event that a node sends before it has joined reaches all nodes", "first event");
+    L18("a user event that a node sends before it has joined reaches all nodes", "first event"),
+    /** What callers see. */
+    L19("every catalog lists the instances that serve, and no others", "recovery");
 
     private final String meaning;
     private final String part;

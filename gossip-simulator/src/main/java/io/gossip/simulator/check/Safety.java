@@ -75,7 +75,9 @@ public enum Safety {
     /** Applications. */
     S33("protocol code throws no exceptions, and no application can hold it up"),
     /** Refused connections. */
-    S34("refused connections never shorten the time until a member is declared dead");
+    S34("refused connections never shorten the time until a member is declared dead"),
+    /** Instances that have left. */
+    S35("an instance that left in order is not offered again");
 
     private final String meaning;
     private final @Nullable String remark;

@@ -5,9 +5,13 @@ import io.gossip.runtime.Settings;
 import io.gossip.simulator.chaos.ChaosRun;
 import io.gossip.simulator.check.Coverage;
 import io.gossip.simulator.faults.Notation;
+import io.gossip.simulator.report.Distribution;
 import io.gossip.simulator.terminal.ParallelRuns;
 import java.io.PrintWriter;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
 import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
@@ -59,6 +63,11 @@ final class ChaosCommand implements Callable<Integer> {
             description = "Time with faults in each run; ${DEFAULT-VALUE} by default.")
     private Duration duration;
 
+    @Option(
+            names = "--catalogs",
+            description = "Checks what callers see, in clusters with a past and with outages of up to ten times the duration.")
+    private boolean catalogs;
+
     @Mixin
     private ParallelRuns parallel;
 
@@ -72,14 +81,16 @@ final class ChaosCommand implements Callable<Integer> {
         check();
         PrintWriter out = spec.commandLine().getOut();
         Coverage coverage = new Coverage();
+        List<Duration> recoveries = new ArrayList<>();
         AtomicInteger failed = new AtomicInteger();
         long first = seed.seed();
         Iterable<Integer> numbers = () -> IntStream.range(0, runs).iterator();
         parallel.run(
                 numbers,
-                number -> ChaosRun.drawn(first + number, nodes, duration).run(),
+                number -> drawn(first + number).run(),
                 (number, outcome) -> {
                     coverage.add(outcome.coverage());
+                    recoveries.addAll(outcome.recoveries());
                     out.println(outcome);
                     if (verbose && outcome.isGood()) {
                         out.println("    " + outcome.replayCommand());
@@ -95,11 +106,32 @@ final class ChaosCommand implements Callable<Integer> {
         if (verbose) {
             out.println("\nHow often each event occurred in all runs:\n" + coverage);
         }
+        if (!recoveries.isEmpty()) {
+            out.println("\n" + describe(recoveries));
+        }
         out.println("\n" + failed + " of " + runs + " runs failed");
         out.println("to repeat one, use its seed: java -jar gossip-simulator.jar chaos -v --runs 1 --nodes " + nodes
-                + " --duration " + Notation.duration(duration) + " --seed " + seed.seed());
+                + " --duration " + Notation.duration(duration) + (catalogs ? " --catalogs" : "") + " --seed " + seed.seed());
         out.flush();
         return failed.get() == 0 ? 0 : 1;
+    }
+
+    private ChaosRun drawn(long runSeed) {
+        return catalogs ? ChaosRun.drawnWithCatalogs(runSeed, nodes, duration) : ChaosRun.drawn(runSeed, nodes, duration);
+    }
+
+    private static String describe(List<Duration> recoveries) {
+        Distribution times = Distribution.of(
+                recoveries.stream().mapToDouble(time -> time.toMillis() / 1e3).toArray());
+        return String.format(
+                Locale.ROOT,
+                "from the end of the faults until all catalogs were right, in the %d cases that met the deadline:"
+                        + " median %.1f s, 90 %% %.1f s, 99 %% %.1f s, longest %.1f s",
+                times.count(),
+                times.percentile(0.5),
+                times.percentile(0.9),
+                times.percentile(0.99),
+                times.max());
     }
 
     private void check() {

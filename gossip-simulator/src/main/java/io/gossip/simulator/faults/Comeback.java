@@ -18,7 +18,11 @@ public enum Comeback {
     MOVED,
 
     /** With another name at the same address. */
-    RENAMED;
+    RENAMED,
+    /** With another name at another address, like a pod of a deployment. */
+    REPLACED,
+    /** With the same name, at the address of another process that starts again at the same time. */
+    SWAPPED;
 
     private static final int FIXED_SEEDS = 3;
     private static final int RANDOM_SEEDS = 3;
@@ -26,11 +30,12 @@ public enum Comeback {
     /** Starts a process on each host that has none. */
     void start(Simulation simulation, List<Host> hosts, RandomGenerator random) {
         List<Host> seeds = seeds(simulation, random);
-        for (Host host : hosts) {
-            if (host.life().isPresent()) {
-                continue;
-            }
-            if (this == MOVED) {
+        List<Host> down = hosts.stream().filter(host -> host.life().isEmpty()).distinct().toList();
+        for (int i = 1; this == SWAPPED && i < down.size(); i++) {
+            down.get(i).swapAddresses(down.get(i - 1));
+        }
+        for (Host host : down) {
+            if (this == MOVED || this == REPLACED) {
                 host.move();
             }
             // Another cluster may use the address by now.
@@ -42,7 +47,7 @@ public enum Comeback {
 
     private String nextName(Host host) {
         List<Life> lives = host.lives();
-        if (this == RENAMED) {
+        if (this == RENAMED || this == REPLACED) {
             return host.name() + "-" + (lives.size() + 1);
         }
         return lives.isEmpty() ? host.name() : lives.get(lives.size() - 1).name();

@@ -7,13 +7,12 @@ import java.util.List;
 import java.util.random.RandomGenerator;
 
 /**
- * The monotonic clock, which drives the timers of a node, runs fast or slow. Nodes do not use the time of day, so it never jumps.
+ * The monotonic clock, which drives the timers of a node, runs fast or slow. It does not jump; the time of day does with {@code jump}.
  *
  * @param targets the affected hosts
  * @param partsPerMillion how much faster the clock runs, or slower if negative; -100,000 to 100,000
  */
-@Syntax("drift <hosts> <change>ppm: the clock runs fast (200ppm) or slow (-200ppm); it never jumps, as nodes do not"
-        + " use the time of day")
+@Syntax("drift <hosts> <change>ppm: the clock runs fast (200ppm) or slow (-200ppm)")
 public record Drift(Targets targets, int partsPerMillion) implements Fault {
 
     /**

@@ -13,7 +13,7 @@ import java.util.random.RandomGenerator;
  * @param targets the hosts of the nodes
  * @param comeback how they start again
  */
-@Syntax("leave <hosts> [moved|renamed]: the nodes leave gracefully, and start again afterwards")
+@Syntax("leave <hosts> [moved|renamed|replaced|swapped]: the nodes leave gracefully, and start again afterwards")
 public record Leave(Targets targets, Comeback comeback) implements Fault {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(5);

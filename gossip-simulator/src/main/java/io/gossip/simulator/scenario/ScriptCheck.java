@@ -7,6 +7,7 @@ import io.gossip.simulator.faults.Join;
 import io.gossip.simulator.faults.Notation;
 import io.gossip.simulator.faults.Targets;
 import io.gossip.simulator.faults.TimedFault;
+import java.lang.reflect.Method;
 import java.lang.reflect.RecordComponent;
 import java.time.Duration;
 import java.util.Arrays;
@@ -88,9 +89,11 @@ record ScriptCheck(FaultScript script, int nodes, Duration length) {
 
     private static Object value(RecordComponent component, Object whole) {
         try {
-            return component.getAccessor().invoke(whole);
+            Method accessor = component.getAccessor();
+            accessor.setAccessible(true); // not all faults are public
+            return accessor.invoke(whole);
         } catch (ReflectiveOperationException e) {
-            throw new IllegalStateException(whole + " must be a public record, as all faults are", e);
+            throw new IllegalStateException("cannot read " + whole, e);
         }
     }
 }

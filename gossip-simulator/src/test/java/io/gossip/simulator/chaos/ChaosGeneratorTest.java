@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Scripts drawn at random. */
@@ -39,14 +40,28 @@ class ChaosGeneratorTest {
     void everyKindOfFaultIsDrawn() {
         Set<String> drawn = new TreeSet<>();
         for (int seed = 0; seed < 500; seed++) {
-            script(seed)
-                    .faults()
+            Stream.of(script(seed), story(seed))
+                    .flatMap(script -> script.faults().stream())
                     .forEach(timed -> drawn.add(timed.fault().toString().replaceFirst(" .*", "")));
         }
 
         assertThat(drawn)
                 .containsExactlyInAnyOrderElementsOf(
                         FaultParser.forms().stream().map(FaultForm::keyword).toList());
+    }
+
+    @Test
+    void storiesEndAndAreTheSameForTheSameSeed() {
+        for (int seed = 0; seed < 200; seed++) {
+            assertThat(story(seed).faults())
+                    .isEqualTo(story(seed).faults())
+                    .isNotEmpty()
+                    .noneMatch(TimedFault::isForever);
+        }
+    }
+
+    private static FaultScript story(int seed) {
+        return new Story(new SplittableRandom(seed), 3 + seed % 62, LENGTH).script();
     }
 
     private FaultScript script(int seed) {

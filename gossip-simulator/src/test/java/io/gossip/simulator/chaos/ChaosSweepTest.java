@@ -12,6 +12,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.function.LongFunction;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -22,6 +23,14 @@ class ChaosSweepTest {
     private static final Duration CHAOS = Duration.ofSeconds(60);
     private static final int MOST_NODES = 64;
     private static final int FEW_NODES = 24;
+    private static final int MOST_PODS = 16;
+
+    private static final long FIRST = Long.getLong("chaos.seed", 1);
+    private static final int RUNS = Integer.getInteger("chaos.runs", 10);
+
+    /** Those that are drawn for runs with catalogs alone. */
+    private static final List<String> FAULTS_OF_PODS =
+            List.of("Rejection", "Suspend", "Handshake", "Jump", "Deploy", "Instances", "Disconnect");
 
     /** This many runs exercise each liveness rule... */
     private static final int ENOUGH_FOR_ALL = 200;
@@ -110,23 +119,17 @@ class ChaosSweepTest {
     @Test
     @Tag("sweep")
     void randomFaultsViolateNoRule() {
-        long first = Long.getLong("chaos.seed", 1);
-        int runs = Integer.getInteger("chaos.runs", 10);
-        int most = runs < ENOUGH_FOR_ALL ? FEW_NODES : MOST_NODES;
-        List<Outcome> outcomes = LongStream.range(first, first + runs)
-                .parallel()
-                .mapToObj(seed -> run(seed, most, seed - first < REPEATED || seed % REPEATED == 0))
-                .flatMap(List::stream)
-                .toList();
-        Coverage coverage = new Coverage();
-        outcomes.forEach(outcome -> coverage.add(outcome.coverage()));
-        assertThat(outcomes).filteredOn(outcome -> !outcome.isGood()).isEmpty();
-        if (runs >= ENOUGH_FOR_ALL) {
+        int most = RUNS < ENOUGH_FOR_ALL ? FEW_NODES : MOST_NODES;
+        Coverage coverage = sweep(RUNS, seed -> ChaosRun.drawn(seed, most, CHAOS));
+
+        if (RUNS >= ENOUGH_FOR_ALL) {
             assertThat(coverage.missing(EXPECTED)).as("what never happened").isEmpty();
-            assertThat(FaultTypes.names()).allMatch(fault -> coverage.of("fault " + fault) > 0);
+            assertThat(FaultTypes.names())
+                    .filteredOn(fault -> !FAULTS_OF_PODS.contains(fault))
+                    .allMatch(fault -> coverage.of("fault " + fault) > 0);
             assertThat(Drill.values()).allMatch(drill -> coverage.of("drill " + drill) >= OFTEN);
             assertThat(Liveness.values())
-                    .filteredOn(property -> property.part().isPresent())
+                    .filteredOn(property -> property.part().isPresent() && property != Liveness.L19)
                     .allMatch(property -> met(property, coverage) >= OFTEN);
             assertThat(coverage.of("news received later"))
                     .as("nodes for which gossip is too late: one in a hundred")
@@ -134,15 +137,41 @@ class ChaosSweepTest {
         }
     }
 
+    /** These runs last minutes instead of one, so there are fewer and smaller ones. */
+    @Test
+    @Tag("sweep")
+    void callersSeeTheTruthInClustersWithAPast() {
+        Coverage coverage = sweep(RUNS / 2, seed -> ChaosRun.drawnWithCatalogs(seed, MOST_PODS, CHAOS));
+
+        if (RUNS >= ENOUGH_FOR_ALL) {
+            assertThat(FAULTS_OF_PODS).allMatch(fault -> coverage.of("fault " + fault) > 0);
+            assertThat(coverage.of("instance seen leaving")).isPositive();
+            assertThat(met(Liveness.L19, coverage)).isGreaterThanOrEqualTo(RUNS / 2);
+        }
+    }
+
+    /** Fails unless all runs are good. */
+    private static Coverage sweep(int runs, LongFunction<ChaosRun> drawn) {
+        List<Outcome> outcomes = LongStream.range(FIRST, FIRST + runs)
+                .parallel()
+                .mapToObj(seed -> run(drawn, seed, seed - FIRST < REPEATED || seed % REPEATED == 0))
+                .flatMap(List::stream)
+                .toList();
+        assertThat(outcomes).filteredOn(outcome -> !outcome.isGood()).isEmpty();
+        Coverage coverage = new Coverage();
+        outcomes.forEach(outcome -> coverage.add(outcome.coverage()));
+        return coverage;
+    }
+
     /** The outcome, which a second run must repeat. For a failed run, also that of the smallest run that fails the same way. */
-    private static List<Outcome> run(long seed, int most, boolean twice) {
-        ChaosRun run = ChaosRun.drawn(seed, most, CHAOS);
+    private static List<Outcome> run(LongFunction<ChaosRun> drawn, long seed, boolean twice) {
+        ChaosRun run = drawn.apply(seed);
         Outcome outcome = run.run();
         if (!outcome.isGood()) {
             return List.of(outcome, run.smallest(outcome));
         }
         if (twice) {
-            assertThat(ChaosRun.drawn(seed, most, CHAOS).run().traceHash())
+            assertThat(drawn.apply(seed).run().traceHash())
                     .as("the trace of seed %d, run again", seed)
                     .isEqualTo(outcome.traceHash());
         }

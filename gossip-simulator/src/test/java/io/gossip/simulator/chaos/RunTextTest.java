@@ -6,11 +6,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.gossip.runtime.ConfigurationException;
 import io.gossip.simulator.chaos.ChaosSettings.Profile;
 import io.gossip.simulator.faults.FaultScript;
+import io.gossip.simulator.faults.Notation;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A run in one line. */
 class RunTextTest {
@@ -47,6 +49,15 @@ class RunTextTest {
         }
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"1s", "1m", "24h"})
+    void randomRunsWithCatalogsCanBeParsedBack(String length) {
+        for (int seed = 0; seed < 300; seed++) {
+            ChaosRun run = ChaosRun.drawnWithCatalogs(seed, 64, Notation.duration(length));
+            assertThat(ChaosRun.parse(run.toString())).isEqualTo(run);
+        }
+    }
+
     @Test
     void parsedRunBehavesLikeTheOriginal() {
         ChaosRun run = ChaosRun.drawn(3, 8, Duration.ofSeconds(5));
@@ -68,6 +79,8 @@ class RunTextTest {
                 "seed 1, nodes 5, profile lan, packet 1400, encryption: | 'encryption' is unknown",
                 "seed 1, nodes 5, profile lan, packet 1400, seed 2: | 'seed' occurs twice",
                 "seed 1, nodes 5, profile lan, packet 1400, applications 4, serf: | either applications or serf",
+                "seed 1, nodes 5, profile lan, packet 1400, catalogs, drills join: | cannot have applications, serf or",
+                "seed 1, nodes 5, profile lan, packet 1400, catalogs: flip 1s 1s meta 1 9 | does not work with catalogs",
                 "seed 1, nodes 5, profile lan, packet 1: | packetSize is 1",
                 "seed 1, nodes 5, profile lan, packet 1400: earthquake | fault is 'earthquake'"
             })

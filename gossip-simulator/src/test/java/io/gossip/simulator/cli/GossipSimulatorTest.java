@@ -129,6 +129,15 @@ class GossipSimulatorTest {
     }
 
     @Test
+    void chaosWithCatalogsPrintsHowLongTheyTookToBeRight() {
+        assertThat(execute("chaos", "--catalogs", "--runs", "1", "-n", "4", "-s", "3", "-d", "2s"))
+                .isZero();
+        assertThat(out.toString())
+                .containsPattern("until all catalogs were right, .* median \\d+\\.\\d s")
+                .endsWith("--duration 2s --catalogs --seed 3\n");
+    }
+
+    @Test
     void replayReadsTheRunsThatChaosPrints() {
         assertThat(execute("chaos", "-v", "--runs", "1", "-n", "5", "-s", "3", "-d", "10s"))
                 .isZero();

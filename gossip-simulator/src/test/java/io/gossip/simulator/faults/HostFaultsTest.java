@@ -14,6 +14,7 @@ import io.gossip.wire.FramingConfig;
 import io.gossip.wire.Keyring;
 import io.gossip.wire.NodeState;
 import java.net.ConnectException;
+import java.net.InetSocketAddress;
 import java.net.SocketTimeoutException;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -95,6 +96,75 @@ class HostFaultsTest {
         world.advance("10s");
         assertThat(life.loop().nanoTime() - before).isBetween(20_009_999_998L, 20_010_000_000L);
         assertThat(world.simulation.isConverged()).isTrue();
+    }
+
+    @Test
+    void theTimeOfDayJumpsAndIsSetRightAfterwards() {
+        Subscription wrong = world.begin("jump n2 back 1m");
+        assertThat(world.life("n2").loop().calendarTime())
+                .isEqualTo(world.life("n1").loop().calendarTime().minusSeconds(60));
+        wrong.close();
+        assertThat(world.life("n2").loop().calendarTime())
+                .isEqualTo(world.life("n1").loop().calendarTime());
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void whatIsSentToASuspendedHostIsLost(boolean unnoticed) {
+        Life life = world.life("n2");
+        long rejected = life.node().rejectedInputs();
+        long clock = life.loop().nanoTime();
+        Subscription suspended = world.begin("suspend n2" + (unnoticed ? " unnoticed" : ""));
+        assertThat(world.packetPasses("n1", "n2")).isFalse();
+        suspended.close();
+        assertThat(life.loop().nanoTime() - clock).isEqualTo(unnoticed ? 0 : 2_000_000_000L);
+        assertThat(world.heals("1m")).isTrue();
+        assertThat(life.node().rejectedInputs()).isEqualTo(rejected);
+    }
+
+    @Test
+    void aDeploymentReplacesOneNodeAfterAnotherButNoneThatStandsStill() {
+        InetSocketAddress before = world.host("n2").address();
+        world.begin("freeze n4");
+        world.begin("deploy n2,n3,n4 10s replaced");
+        world.advance("9s");
+        assertThat(world.simulation.running()).extracting(Life::name).containsExactly("n1", "n2-2", "n3", "n4", "n5");
+        assertThat(world.state("n1", "n2")).isEqualTo(NodeState.LEFT);
+        assertThat(world.host("n2").address()).isNotEqualTo(before);
+        world.advance("30s");
+        assertThat(world.simulation.running()).extracting(Life::name).containsExactly("n1", "n2-2", "n3-2", "n4", "n5");
+    }
+
+    @Test
+    void swappedProcessesKeepTheirNamesAndGetEachOthersAddresses() {
+        List<InetSocketAddress> before =
+                world.simulation.hosts().stream().map(Host::address).toList();
+        world.begin("crash 100% swapped").close();
+
+        assertThat(world.simulation.running()).extracting(Life::name).containsExactly("n1", "n2", "n3", "n4", "n5");
+        assertThat(world.simulation.hosts())
+                .noneMatch(host -> host.address().equals(before.get(host.index())))
+                .extracting(Host::address)
+                .containsExactlyInAnyOrderElementsOf(before);
+    }
+
+    @Test
+    void aStreamWithAHandshakeKeepsTheProcessBusy() {
+        Subscription costly = world.begin("handshake n2 20s");
+        assertThat(world.streamPasses("n1", "n2")).isFalse();
+        costly.close();
+        world.advance("5m");
+        assertThat(world.streamPasses("n1", "n2")).isTrue();
+    }
+
+    @Test
+    void aDisconnectedHostHasNoOpenStreams() {
+        world.begin("trickle 1B/s");
+        world.life("n1").join(List.of(world.host("n2")));
+        world.advance("1s");
+        assertThat(world.life("n2").transport().openConnections()).isPositive();
+        world.begin("disconnect n2");
+        assertThat(world.life("n2").transport().openConnections()).isZero();
     }
 
     @Test

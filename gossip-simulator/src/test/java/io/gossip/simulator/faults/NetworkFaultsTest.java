@@ -202,4 +202,15 @@ class NetworkFaultsTest {
     private List<Boolean> passing() {
         return List.of(world.packetPasses("n1", "n2"), world.packetPasses("n2", "n3"), world.packetPasses("n3", "n4"));
     }
+
+    @Test
+    void aRejectingFirewallAffectsItsLinksInOneDirection() {
+        world.begin("reject from n1 to n2");
+
+        assertThat(world.packetPasses("n1", "n2")).isFalse();
+        assertThat(world.join("n1", "n2").failures()).singleElement().asString().contains("refused");
+        assertThat(world.packetPasses("n2", "n1")).isTrue();
+        assertThat(world.streamPasses("n2", "n1")).isTrue();
+        assertThat(world.streamPasses("n1", "n3")).isTrue();
+    }
 }

@@ -220,6 +220,18 @@ final class LivenessMutants {
                         "events do not wait for the first join",
                         replace("io.gossip.serf.SerfNode.eventsMustWait", FixedValue.value(false)),
                         "nodes 5" + HASTY + ", serf, drills event first-event: ",
+                        1),
+                new Mutant(
+                        "L19",
+                        "a probe that fails says nothing",
+                        weave("Membership.suspect", LivenessAdvice.Trusting.class),
+                        "nodes 5, profile lan, packet 1400, catalogs: kill 1 silent at 1s",
+                        1),
+                new Mutant(
+                        "L19",
+                        "the list of an agent's instances is not replaced",
+                        weave("io.gossip.discovery.internal.ProxiedInstances.in", SerfAdvice.Outdated.class),
+                        "nodes 5, profile lan, packet 1400, catalogs: instances 1 10 2s at 1s for 40s",
                         1));
     }
 }

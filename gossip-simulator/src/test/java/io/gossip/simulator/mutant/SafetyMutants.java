@@ -472,6 +472,12 @@ final class SafetyMutants {
                         "nodes 5" + LAN + "calls 1 at 5s for 5s",
                         1),
                 new Mutant(
+                        "S35",
+                        "members that have left offer their instances",
+                        weave("io.gossip.discovery.Offer.of", SerfAdvice.Haunted.class),
+                        "nodes 5, profile lan, packet 1400, catalogs: deploy 2 1s replaced at 1s for 15s",
+                        1),
+                new Mutant(
                         "S17",
                         "questions wait without a bound",
                         weave("DelegateCalls$OffLoop.ask", MutantAdvice.AsMany.class),

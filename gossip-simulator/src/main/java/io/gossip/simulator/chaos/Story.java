@@ -1,0 +1,200 @@
+package io.gossip.simulator.chaos;
+
+import io.gossip.simulator.faults.Comeback;
+import io.gossip.simulator.faults.Crash;
+import io.gossip.simulator.faults.Discovery;
+import io.gossip.simulator.faults.Fault;
+import io.gossip.simulator.faults.FaultParser;
+import io.gossip.simulator.faults.FaultScript;
+import io.gossip.simulator.faults.Flip;
+import io.gossip.simulator.faults.Leave;
+import io.gossip.simulator.faults.Notation;
+import io.gossip.simulator.faults.Partition;
+import io.gossip.simulator.faults.Targets;
+import io.gossip.simulator.faults.TimedFault;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.random.RandomGenerator;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * Draws the script of a run with catalogs. Faults that are drawn independently would rarely meet, so it has a plot: a past of deployments and
+ * crashes, and then outages during which more happens. In some runs the instances of an agent keep changing, and streams have a cost.
+ */
+final class Story {
+
+    /** The past and long outages take up to this many times the length of a short one: long enough to forget members. */
+    private static final int LONG = 10;
+
+    /** A cluster that restarts within ten seconds does so in this many groups. */
+    private static final int GROUPS = 4;
+
+    /** Longer than a leave takes. */
+    private static final Duration LEAVE = Duration.ofSeconds(12);
+
+    private final Draw draw;
+    private final int shortMillis;
+    private final List<TimedFault> faults = new ArrayList<>();
+
+    private Duration now = Duration.ofSeconds(1);
+
+    /** @param length how long a short outage lasts at most; a second to a day */
+    Story(RandomGenerator random, int nodes, Duration length) {
+        this.draw = new Draw(random, nodes);
+        this.shortMillis = (int) length.toMillis();
+    }
+
+    /** Sorted by the beginning. It is zero for a fault that belongs to the start of the cluster. */
+    FaultScript script() {
+        if (draw.below(8) == 0) {
+            now = Duration.ZERO;
+            pass(add(now, brief(), new Discovery(Discovery.Answer.EMPTY)));
+        }
+        if (draw.below(2) == 0) {
+            pass(draw.below(2) == 0 ? deployment(now) : restart(now));
+        }
+        // Last, because new processes know nothing of them.
+        if (draw.below(2) == 0) {
+            pass(crashes());
+        }
+        Duration present = now;
+        for (int i = draw.below(2); i >= 0; i--) {
+            pass(outage());
+        }
+        if (draw.below(2) == 0) {
+            agent(present);
+        }
+        faults.sort(Comparator.comparing(TimedFault::at));
+        return new FaultScript(faults);
+    }
+
+    /** Lets a fault end. The next one sometimes begins before the cluster has recovered. */
+    private void pass(Duration end) {
+        now = end.plusMillis(draw.below(4) == 0 ? draw.below(shortMillis / 2) : shortMillis);
+    }
+
+    /** One pod after another crashes, each under a name of its own. */
+    private Duration crashes() {
+        Comeback comeback = draw.below(4) > 0 ? Comeback.REPLACED : Comeback.RENAMED;
+        Fault crash = new Crash(draw.one(), draw.below(4) > 0, comeback);
+        return add(now, lengthy(), new Flip(draw.time(2_000, 10_000), draw.time(500, 3_000), crash));
+    }
+
+    /** Returns when the outage and all that began during it have ended. */
+    private Duration outage() {
+        Duration lasts = draw.below(2) == 0 ? brief() : lengthy();
+        Duration end = add(now, lasts, cut());
+        for (int i = draw.oneOf(0, 1, 1, 2, 3); i > 0; i--) {
+            Duration at = now.plusMillis(draw.below((int) lasts.toMillis()) / draw.oneOf(1, 10));
+            Duration over = incident(at);
+            end = over.compareTo(end) > 0 ? over : end;
+        }
+        return end;
+    }
+
+    private Fault cut() {
+        return switch (draw.below(10)) {
+            case 0, 1, 2 -> new Partition(new Targets.Share(0.5));
+            case 3 -> new Partition(draw.some());
+            case 4 -> draw.partition();
+            case 5, 6 -> fault("suspend", draw.oneOf(draw.one(), draw.some()), draw.oneOf("", "unnoticed"));
+            case 7 -> fault("reject from", draw.one(), "to", draw.oneOf("50%", "75%", "90%"));
+            case 8 -> new Discovery(draw.oneOf(Discovery.Answer.values()));
+            default -> anyFault();
+        };
+    }
+
+    private Duration incident(Duration at) {
+        return switch (draw.below(10)) {
+            case 0, 1, 2 -> deployment(at);
+            case 3, 4 -> restart(at);
+            case 5 -> add(at, brief(), new Crash(draw.some(), draw.below(2) == 0, draw.oneOf(Comeback.values())));
+            case 6 -> add(at, Duration.ZERO, fault("disconnect", draw.oneOf("n1", draw.some())));
+            case 7 -> add(at, brief(), fault("jump", draw.some(), draw.oneOf("ahead", "back"), draw.time(100, 600_000)));
+            default -> add(at, brief(), anyFault());
+        };
+    }
+
+    private Duration deployment(Duration at) {
+        Duration pause = draw.time(200, 3_000);
+        Fault deploy = fault(
+                "deploy",
+                draw.oneOf("50%", "75%", "100%"),
+                pause,
+                draw.oneOf("", "silent"),
+                draw.oneOf("", "moved", "renamed", "replaced", "replaced"));
+        return add(at, pause.multipliedBy(draw.nodes()).plus(LEAVE), deploy);
+    }
+
+    /** The whole cluster starts again with its old names and other addresses, at once or within ten seconds. */
+    private Duration restart(Duration at) {
+        Targets all = new Targets.Share(1);
+        Comeback comeback = draw.oneOf(Comeback.MOVED, Comeback.SWAPPED);
+        return switch (draw.below(4)) {
+            case 0 -> add(at, draw.time(100, 10_000), new Crash(all, draw.below(2) == 0, comeback));
+            case 1 -> add(at, LEAVE, new Leave(all, comeback));
+            default -> {
+                // In groups, so that new processes meet old ones that still know the old addresses.
+                boolean silent = draw.below(2) == 0;
+                int groups = Math.min(GROUPS, draw.nodes());
+                Duration down = draw.time(100, 2_000);
+                Duration step = draw.time(500, 8_000 / (GROUPS - 1));
+                for (int group = 0; group < groups; group++) {
+                    add(at.plus(step.multipliedBy(group)), down, new Crash(everyNth(groups, group), silent, comeback));
+                }
+                yield at.plus(step.multipliedBy(groups - 1L)).plus(down);
+            }
+        };
+    }
+
+    private Targets everyNth(int n, int offset) {
+        return new Targets.Named(IntStream.range(0, draw.nodes())
+                .filter(host -> host % n == offset)
+                .mapToObj(host -> "n" + (host + 1))
+                .collect(Collectors.toSet()));
+    }
+
+    /** Goes on after the outages. Changes are expensive to simulate, so they are either slow, or fast and only come at the end. */
+    private void agent(Duration outages) {
+        boolean fast = draw.below(3) > 0;
+        Duration at = fast ? now : outages;
+        Duration lasts = now.minus(at).plusMillis(shortMillis / (fast ? 4 : 1));
+        Duration pause = fast ? draw.time(250, 350) : draw.time(2_000, 10_000);
+        add(at, lasts, fault("instances 1", 10 + draw.below(50), pause));
+        // More than TLS costs, so that few members keep an agent as busy as hundreds would.
+        add(at, lasts, fault("handshake 100%", Duration.ofMillis(5 + draw.below(21))));
+    }
+
+    private Fault anyFault() {
+        ChaosGenerator generator = new ChaosGenerator();
+        return Stream.generate(() -> generator.fault(draw))
+                .filter(PodFaults::fits)
+                .findFirst()
+                .orElseThrow();
+    }
+
+    private Duration brief() {
+        return draw.time(shortMillis / LONG, shortMillis);
+    }
+
+    private Duration lengthy() {
+        return draw.time(shortMillis, shortMillis * LONG);
+    }
+
+    /** Returns when the fault ends. */
+    private Duration add(Duration at, Duration lasts, Fault fault) {
+        faults.add(new TimedFault(at, lasts, fault));
+        return at.plus(lasts);
+    }
+
+    /** For the faults whose records are not public. */
+    private static Fault fault(Object... words) {
+        return FaultParser.fault(Stream.of(words)
+                .map(word -> word instanceof Duration time ? Notation.duration(time) : word.toString())
+                .collect(Collectors.joining(" ")));
+    }
+}

@@ -1,0 +1,176 @@
+package io.gossip.simulator.check;
+
+import io.gossip.discovery.ServiceInstance;
+import io.gossip.simulator.Simulation;
+import io.gossip.simulator.SimulationListener;
+import io.gossip.simulator.faults.Fault;
+import io.gossip.simulator.internal.Instance;
+import io.gossip.simulator.internal.Pods;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The rules about what callers see, for a simulation of pods. {@link Departures} checks {@link Safety#S35}.
+ *
+ * <p>{@link Liveness#L19} is checked in each pause between faults, and after the last one. From {@link #RECOVERY} after the beginning of the
+ * pause to its end, every pod offers each instance that serves, avoids none of them, and offers no other. What is part of normal operation
+ * does not end a pause; instances that have come or gone within {@link #FRESHNESS} are left out instead.
+ */
+public final class CatalogRules implements SimulationListener {
+
+    /** With the profile lan. */
+    private static final Duration RECOVERY = Duration.ofSeconds(30);
+
+    /** With the profile lan. */
+    private static final Duration FRESHNESS = Duration.ofSeconds(3);
+
+    private static final Duration LAN_PROBE_INTERVAL = Duration.ofSeconds(1);
+    private static final Duration BETWEEN_CHECKS = Duration.ofMillis(250);
+
+    /** After the last fault, catalogs must stay right for this many times the deadline. That is several push/pulls. */
+    private static final int STAYS_SO = 3;
+
+    private static final int EXAMPLES = 5;
+
+    private final Simulation simulation;
+    private final Checker checker;
+    private final Pods pods;
+    private final Departures departures;
+    private final Predicate<Fault> isNormal;
+    private final Duration recovery;
+    private final Duration freshness;
+    private final Consumer<Duration> recovered;
+
+    private int faults;
+
+    /** When the current pause began. */
+    private Duration calmSince = Duration.ZERO;
+
+    /** Since when all catalogs are right in this pause. */
+    private @Nullable Duration rightSince;
+
+    /** Whether the deadline of this pause has been met. */
+    private boolean met;
+
+    private CatalogRules(
+            Simulation simulation, Checker checker, long stretch, Predicate<Fault> isNormal, Consumer<Duration> recovered) {
+        this.simulation = simulation;
+        this.checker = checker;
+        this.pods = simulation.withPods();
+        this.departures = new Departures(checker, pods);
+        this.isNormal = isNormal;
+        this.recovered = recovered;
+        this.recovery = RECOVERY.multipliedBy(stretch);
+        this.freshness = FRESHNESS.multipliedBy(stretch);
+    }
+
+    /**
+     * {@return rules that watch a simulation from now on, whose processes become pods; to be called before the first one starts}
+     *
+     * @param simulation the simulation
+     * @param checker receives the violations
+     * @param probeInterval that of the nodes; one above a second stretches the deadlines
+     * @param isNormal whether a fault is part of normal operation
+     * @param recovered told at the deadline of each pause after a fault how long it took until all catalogs were right and stayed so
+     */
+    public static CatalogRules of(
+            Simulation simulation, Checker checker, Duration probeInterval, Predicate<Fault> isNormal, Consumer<Duration> recovered) {
+        long stretch = Math.max(1, probeInterval.dividedBy(LAN_PROBE_INTERVAL));
+        CatalogRules rules = new CatalogRules(simulation, checker, stretch, isNormal, recovered);
+        simulation.listen(rules.departures);
+        simulation.listen(rules);
+        simulation.after(BETWEEN_CHECKS, rules::check);
+        return rules;
+    }
+
+    /** Lets time pass until all catalogs are right for the first time. */
+    public void awaitBeginning() {
+        simulation.advanceUntil(() -> rightSince != null, recovery.plus(BETWEEN_CHECKS));
+    }
+
+    /** Lets time pass after the last fault, until the catalogs have been right for long enough. */
+    public void awaitEnd() {
+        simulation.advance(recovery.multipliedBy(1 + STAYS_SO));
+    }
+
+    @Override
+    public void faultBegun(Fault fault) {
+        if (!isNormal.test(fault)) {
+            faults++;
+        }
+    }
+
+    @Override
+    public void faultEnded(Fault fault) {
+        if (!isNormal.test(fault) && --faults == 0) {
+            calmSince = simulation.elapsed();
+            rightSince = null;
+            met = false;
+        }
+    }
+
+    private void check() {
+        simulation.after(BETWEEN_CHECKS, this::check);
+        if (faults > 0) {
+            return;
+        }
+        Duration calm = simulation.elapsed().minus(calmSince);
+        List<String> wrong = wrong(calm);
+        if (!wrong.isEmpty()) {
+            rightSince = null;
+        } else if (rightSince == null) {
+            rightSince = calm;
+        }
+        if (calm.compareTo(recovery) < 0) {
+            return;
+        }
+        if (rightSince == null) {
+            throw checker.violated(
+                    Liveness.L19.name(),
+                    "the cluster",
+                    "that " + Liveness.L19.meaning() + ", from " + Violation.seconds(recovery) + " after the last fault on",
+                    "after " + Violation.seconds(calm) + " " + String.join("; ", wrong));
+        }
+        if (!met && !calmSince.isZero()) {
+            recovered.accept(rightSince);
+            checker.count("met " + Liveness.L19 + " all catalogs are right");
+        }
+        met = true;
+    }
+
+    /** A few examples, as clauses. */
+    private List<String> wrong(Duration calm) {
+        List<Instance> serving = pods.instances().stream()
+                .filter(instance -> instance.isServing() && isDue(instance, calm))
+                .toList();
+        List<String> wrong = new ArrayList<>();
+        for (Caller caller : departures.callers()) {
+            for (Instance instance : serving) {
+                ServiceInstance listed = caller.offered().get(instance);
+                if (listed == null || caller.pod.avoids(listed)) {
+                    wrong.add(caller + (listed == null ? " lacks " : " avoids ") + caller.show(instance));
+                }
+            }
+            for (Instance instance : caller.offered().keySet()) {
+                if (!instance.isServing() && isDue(instance, calm)) {
+                    wrong.add(caller + " offers " + caller.show(instance) + ", which ended "
+                            + Violation.seconds(instance.unchangedFor()) + " ago");
+                }
+            }
+            if (wrong.size() >= EXAMPLES) {
+                return wrong.subList(0, EXAMPLES);
+            }
+        }
+        return wrong;
+    }
+
+    /** What a fault has changed counts at once, so that the measured times are not too short. */
+    private boolean isDue(Instance instance, Duration calm) {
+        return instance.unchangedFor().compareTo(freshness) >= 0
+                || instance.unchangedFor().compareTo(calm) >= 0;
+    }
+}
