@@ -54,7 +54,7 @@ final class Story {
             now = Duration.ZERO;
             pass(add(now, brief(), new Discovery(Discovery.Answer.EMPTY)));
         }
-        if (draw.below(2) == 0) {
+        if (draw.below(3) == 0) {
             pass(draw.below(2) == 0 ? deployment(now) : restart(now));
         }
         // Last, because new processes know nothing of them.
@@ -81,29 +81,43 @@ final class Story {
     private Duration crashes() {
         Comeback comeback = draw.below(4) > 0 ? Comeback.REPLACED : Comeback.RENAMED;
         Fault crash = new Crash(draw.one(), draw.below(4) > 0, comeback);
-        return add(now, lengthy(), new Flip(draw.time(2_000, 10_000), draw.time(500, 3_000), crash));
+        // A small cluster is cheap to simulate, and has more lost members for each live one.
+        Duration lasts = Duration.ofMillis(shortMillis).multipliedBy(LONG * 3L).dividedBy(draw.nodes());
+        return add(now, lasts, new Flip(draw.time(2_000, 10_000), draw.time(500, 3_000), crash));
     }
 
     /** Returns when the outage and all that began during it have ended. */
     private Duration outage() {
-        Duration lasts = draw.below(2) == 0 ? brief() : lengthy();
-        Duration end = add(now, lasts, cut());
-        for (int i = draw.oneOf(0, 1, 1, 2, 3); i > 0; i--) {
-            Duration at = now.plusMillis(draw.below((int) lasts.toMillis()) / draw.oneOf(1, 10));
-            Duration over = incident(at);
-            end = over.compareTo(end) > 0 ? over : end;
+        Duration end =
+                switch (draw.below(8)) {
+                    case 0, 1 -> add(now, lengthy(), new Partition(new Targets.Share(0.5)));
+                    case 2, 3 -> later(add(now, lengthy(), absence()), deployment(now.plus(brief())));
+                    case 4, 5 -> restart(now);
+                    default -> add(now, draw.oneOf(brief(), lengthy()), cut());
+                };
+        int millis = (int) end.minus(now).toMillis();
+        for (int i = draw.oneOf(0, 0, 1, 1, 2, 3); i > 0; i--) {
+            end = later(end, incident(now.plusMillis(draw.below(millis) / draw.oneOf(1, 10))));
         }
         return end;
     }
 
+    private static Duration later(Duration one, Duration other) {
+        return one.compareTo(other) > 0 ? one : other;
+    }
+
+    /** Some hosts miss what happens meanwhile. */
+    private Fault absence() {
+        Targets away = draw.oneOf(draw.one(), draw.some());
+        return draw.below(4) == 0 ? new Partition(away) : fault("suspend", away, draw.oneOf("", "unnoticed"));
+    }
+
     private Fault cut() {
-        return switch (draw.below(10)) {
-            case 0, 1, 2 -> new Partition(new Targets.Share(0.5));
-            case 3 -> new Partition(draw.some());
-            case 4 -> draw.partition();
-            case 5, 6 -> fault("suspend", draw.oneOf(draw.one(), draw.some()), draw.oneOf("", "unnoticed"));
-            case 7 -> fault("reject from", draw.one(), "to", draw.oneOf("50%", "75%", "90%"));
-            case 8 -> new Discovery(draw.oneOf(Discovery.Answer.values()));
+        return switch (draw.below(7)) {
+            case 0, 1 -> draw.partition();
+            case 2 -> absence();
+            case 3, 4 -> fault("reject from", draw.one(), "to", draw.oneOf("50%", "75%", "90%"));
+            case 5 -> new Discovery(draw.oneOf(Discovery.Answer.values()));
             default -> anyFault();
         };
     }

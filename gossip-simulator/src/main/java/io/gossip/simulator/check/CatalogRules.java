@@ -9,6 +9,7 @@ import io.gossip.simulator.internal.Pods;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -47,14 +48,22 @@ public final class CatalogRules implements SimulationListener {
 
     private int faults;
 
-    /** When the current pause began. */
-    private Duration calmSince = Duration.ZERO;
+    /** Null during faults. */
+    private @Nullable Pause pause;
 
-    /** Since when all catalogs are right in this pause. */
-    private @Nullable Duration rightSince;
+    /** A time without faults. */
+    private static final class Pause {
 
-    /** Whether the deadline of this pause has been met. */
-    private boolean met;
+        final Duration since;
+
+        /** For how long it had lasted when all catalogs became right; null while one is wrong. */
+        @Nullable
+        Duration rightAfter;
+
+        Pause(Duration since) {
+            this.since = since;
+        }
+    }
 
     private CatalogRules(
             Simulation simulation, Checker checker, long stretch, Predicate<Fault> isNormal, Consumer<Duration> recovered) {
@@ -83,13 +92,13 @@ public final class CatalogRules implements SimulationListener {
         CatalogRules rules = new CatalogRules(simulation, checker, stretch, isNormal, recovered);
         simulation.listen(rules.departures);
         simulation.listen(rules);
-        simulation.after(BETWEEN_CHECKS, rules::check);
+        rules.beginPause();
         return rules;
     }
 
     /** Lets time pass until all catalogs are right for the first time. */
     public void awaitBeginning() {
-        simulation.advanceUntil(() -> rightSince != null, recovery.plus(BETWEEN_CHECKS));
+        simulation.advanceUntil(() -> pause != null && pause.rightAfter != null, recovery);
     }
 
     /** Lets time pass after the last fault, until the catalogs have been right for long enough. */
@@ -101,45 +110,46 @@ public final class CatalogRules implements SimulationListener {
     public void faultBegun(Fault fault) {
         if (!isNormal.test(fault)) {
             faults++;
+            pause = null;
         }
     }
 
     @Override
     public void faultEnded(Fault fault) {
         if (!isNormal.test(fault) && --faults == 0) {
-            calmSince = simulation.elapsed();
-            rightSince = null;
-            met = false;
+            beginPause();
         }
     }
 
-    private void check() {
-        simulation.after(BETWEEN_CHECKS, this::check);
-        if (faults > 0) {
+    private void beginPause() {
+        Pause begun = new Pause(simulation.elapsed());
+        pause = begun;
+        simulation.after(BETWEEN_CHECKS, () -> check(begun));
+    }
+
+    private void check(Pause checked) {
+        if (checked != pause) {
             return;
         }
-        Duration calm = simulation.elapsed().minus(calmSince);
+        simulation.after(BETWEEN_CHECKS, () -> check(checked));
+        Duration calm = simulation.elapsed().minus(checked.since);
         List<String> wrong = wrong(calm);
-        if (!wrong.isEmpty()) {
-            rightSince = null;
-        } else if (rightSince == null) {
-            rightSince = calm;
-        }
-        if (calm.compareTo(recovery) < 0) {
-            return;
-        }
-        if (rightSince == null) {
+        if (wrong.isEmpty()) {
+            Duration after = Objects.requireNonNullElse(checked.rightAfter, calm);
+            checked.rightAfter = after;
+            if (calm.equals(recovery) && !checked.since.isZero()) {
+                recovered.accept(after);
+                checker.count("met " + Liveness.L19 + " all catalogs are right");
+            }
+        } else if (calm.compareTo(recovery) < 0) {
+            checked.rightAfter = null;
+        } else {
             throw checker.violated(
                     Liveness.L19.name(),
                     "the cluster",
                     "that " + Liveness.L19.meaning() + ", from " + Violation.seconds(recovery) + " after the last fault on",
                     "after " + Violation.seconds(calm) + " " + String.join("; ", wrong));
         }
-        if (!met && !calmSince.isZero()) {
-            recovered.accept(rightSince);
-            checker.count("met " + Liveness.L19 + " all catalogs are right");
-        }
-        met = true;
     }
 
     /** A few examples, as clauses. */
