@@ -83,7 +83,7 @@ final class Departures implements SimulationListener {
     private void added(Caller caller, Instance instance) {
         Seen seen = new Seen(caller, instance);
         boolean isNew = known.add(seen);
-        if (seenLeaving.contains(seen)) {
+        if (instance.isWithdrawn() && seenLeaving.contains(seen)) {
             violated(caller, instance, "again, after it has seen it leave");
         }
         instance.leftFor().ifPresent(left -> excuse(caller, instance, left, isNew)

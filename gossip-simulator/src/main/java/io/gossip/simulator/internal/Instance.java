@@ -58,7 +58,7 @@ public final class Instance {
         return Duration.ofNanos(time.nanoTime() - changedAtNanos);
     }
 
-    /** {@return whether its member was told to take it back, instead of crashing} */
+    /** {@return whether its member was told to take it back, and was not killed in the middle of that} */
     public boolean isWithdrawn() {
         return withdrawn;
     }
@@ -77,6 +77,11 @@ public final class Instance {
         if (leftAtNanos == null) {
             leftAtNanos = time.nanoTime();
         }
+    }
+
+    void killed() {
+        withdrawn &= leftAtNanos != null;
+        end();
     }
 
     void end() {

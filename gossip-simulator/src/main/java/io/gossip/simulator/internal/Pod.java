@@ -168,7 +168,7 @@ public final class Pod {
     /** Notes that the process has ended. */
     public void end() {
         ended = true;
-        own.end();
+        own.killed();
         registered.keySet().forEach(Instance::end);
     }
 
