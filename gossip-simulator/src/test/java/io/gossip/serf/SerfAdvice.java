@@ -91,7 +91,13 @@ public final class SerfAdvice {
         @Advice.OnMethodEnter
         static void enter(@Advice.Argument(value = 0, readOnly = false) Member member) {
             if (member.status() == MemberStatus.LEFT) {
-                member = new Member(member.name(), member.address(), member.tags(), MemberStatus.ALIVE, member.versions(), member.incarnation());
+                member = new Member(
+                        member.name(),
+                        member.address(),
+                        member.tags(),
+                        MemberStatus.ALIVE,
+                        member.versions(),
+                        member.incarnation());
             }
         }
     }

@@ -180,8 +180,7 @@ public record ChaosRun(long seed, int nodes, FaultScript script, ChaosSettings s
 
     private void runPods(Simulation simulation, Checker checker, Consumer<Duration> recovered) {
         Duration probeInterval = settings.of("any").build().probing().interval();
-        CatalogRules rules =
-                CatalogRules.of(simulation, checker, probeInterval, PodFaults::isNormal, recovered);
+        CatalogRules rules = CatalogRules.of(simulation, checker, probeInterval, PodFaults::isNormal, recovered);
         for (int i = 0; i < nodes; i++) {
             simulation.addHost().start();
         }

@@ -103,9 +103,30 @@ public record ChaosSettings(
      * @param drills what is done to the recovered cluster, in this order
      */
     public ChaosSettings(
-            Profile profile, boolean encrypted, String label, boolean compressed, int packetSize, Duration reclaim, int streams,
-            boolean atOnce, int applications, boolean serf, List<Drill> drills) {
-        this(profile, encrypted, label, compressed, packetSize, reclaim, streams, atOnce, applications, serf, drills, false);
+            Profile profile,
+            boolean encrypted,
+            String label,
+            boolean compressed,
+            int packetSize,
+            Duration reclaim,
+            int streams,
+            boolean atOnce,
+            int applications,
+            boolean serf,
+            List<Drill> drills) {
+        this(
+                profile,
+                encrypted,
+                label,
+                compressed,
+                packetSize,
+                reclaim,
+                streams,
+                atOnce,
+                applications,
+                serf,
+                drills,
+                false);
     }
 
     /** The defaults of production, for which the deadlines of the catalogs are published. */

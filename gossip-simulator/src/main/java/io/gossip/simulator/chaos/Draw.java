@@ -85,8 +85,7 @@ record Draw(RandomGenerator random, int nodes) {
 
     Fault delegateTrouble() {
         DelegateTrouble.Kind kind = oneOf(DelegateTrouble.Kind.values());
-        return new DelegateTrouble(
-                kind, some(), kind == DelegateTrouble.Kind.SLOW ? time(10, 10_000) : Duration.ZERO);
+        return new DelegateTrouble(kind, some(), kind == DelegateTrouble.Kind.SLOW ? time(10, 10_000) : Duration.ZERO);
     }
 
     /** More than the queue holds; in a large cluster that would take too long. */

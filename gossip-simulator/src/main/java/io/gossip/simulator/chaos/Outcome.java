@@ -40,7 +40,14 @@ public record Outcome(
      * @param virtualTime length of the run
      * @param realTime how long it took to simulate it
      */
-    public Outcome(ChaosRun run, List<Violation> violations, Coverage coverage, long traceHash, long events, Duration virtualTime, Duration realTime) {
+    public Outcome(
+            ChaosRun run,
+            List<Violation> violations,
+            Coverage coverage,
+            long traceHash,
+            long events,
+            Duration virtualTime,
+            Duration realTime) {
         this(run, violations, coverage, traceHash, events, virtualTime, realTime, List.of());
     }
 

@@ -9,7 +9,18 @@ final class PodFaults {
 
     /** These reach into a node, change its settings, or start processes that are not pods of the cluster. */
     private static final Set<String> UNFIT = Set.of(
-            "delegate", "meta", "broadcast", "send", "calls", "rollout", "rotate", "full", "crowd", "conflict", "intruder", "takeover");
+            "delegate",
+            "meta",
+            "broadcast",
+            "send",
+            "calls",
+            "rollout",
+            "rotate",
+            "full",
+            "crowd",
+            "conflict",
+            "intruder",
+            "takeover");
 
     private static final Set<String> NORMAL = Set.of("instances", "handshake");
 

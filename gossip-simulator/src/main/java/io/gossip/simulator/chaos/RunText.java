@@ -26,8 +26,8 @@ final class RunText {
             + " applications <number> | , serf | , catalogs] [, drills <drill> ...]: [<fault>; ...]";
 
     /** The first word of each part. */
-    static final List<String> PARTS =
-            List.of("seed nodes profile encrypted label compressed packet reclaim streams at applications serf catalogs drills"
+    static final List<String> PARTS = List.of(
+            "seed nodes profile encrypted label compressed packet reclaim streams at applications serf catalogs drills"
                     .split(" "));
 
     private final Map<String, String> parts = new LinkedHashMap<>();

@@ -88,13 +88,12 @@ final class Story {
 
     /** Returns when the outage and all that began during it have ended. */
     private Duration outage() {
-        Duration end =
-                switch (draw.below(8)) {
-                    case 0, 1 -> add(now, lengthy(), new Partition(new Targets.Share(0.5)));
-                    case 2, 3 -> later(add(now, lengthy(), absence()), deployment(now.plus(brief())));
-                    case 4, 5 -> restart(now);
-                    default -> add(now, draw.oneOf(brief(), lengthy()), cut());
-                };
+        Duration end = switch (draw.below(8)) {
+            case 0, 1 -> add(now, lengthy(), new Partition(new Targets.Share(0.5)));
+            case 2, 3 -> later(add(now, lengthy(), absence()), deployment(now.plus(brief())));
+            case 4, 5 -> restart(now);
+            default -> add(now, draw.oneOf(brief(), lengthy()), cut());
+        };
         int millis = (int) end.minus(now).toMillis();
         for (int i = draw.oneOf(0, 0, 1, 1, 2, 3); i > 0; i--) {
             end = later(end, incident(now.plusMillis(draw.below(millis) / draw.oneOf(1, 10))));
@@ -128,7 +127,8 @@ final class Story {
             case 3, 4 -> restart(at);
             case 5 -> add(at, brief(), new Crash(draw.some(), draw.below(2) == 0, draw.oneOf(Comeback.values())));
             case 6 -> add(at, Duration.ZERO, fault("disconnect", draw.oneOf("n1", draw.some())));
-            case 7 -> add(at, brief(), fault("jump", draw.some(), draw.oneOf("ahead", "back"), draw.time(100, 600_000)));
+            case 7 ->
+                add(at, brief(), fault("jump", draw.some(), draw.oneOf("ahead", "back"), draw.time(100, 600_000)));
             default -> add(at, brief(), anyFault());
         };
     }

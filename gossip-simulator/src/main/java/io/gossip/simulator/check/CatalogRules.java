@@ -66,7 +66,11 @@ public final class CatalogRules implements SimulationListener {
     }
 
     private CatalogRules(
-            Simulation simulation, Checker checker, long stretch, Predicate<Fault> isNormal, Consumer<Duration> recovered) {
+            Simulation simulation,
+            Checker checker,
+            long stretch,
+            Predicate<Fault> isNormal,
+            Consumer<Duration> recovered) {
         this.simulation = simulation;
         this.checker = checker;
         this.pods = simulation.withPods();
@@ -87,7 +91,11 @@ public final class CatalogRules implements SimulationListener {
      * @param recovered told at the deadline of each pause after a fault how long it took until all catalogs were right and stayed so
      */
     public static CatalogRules of(
-            Simulation simulation, Checker checker, Duration probeInterval, Predicate<Fault> isNormal, Consumer<Duration> recovered) {
+            Simulation simulation,
+            Checker checker,
+            Duration probeInterval,
+            Predicate<Fault> isNormal,
+            Consumer<Duration> recovered) {
         long stretch = Math.max(1, probeInterval.dividedBy(LAN_PROBE_INTERVAL));
         CatalogRules rules = new CatalogRules(simulation, checker, stretch, isNormal, recovered);
         simulation.listen(rules.departures);
@@ -147,7 +155,8 @@ public final class CatalogRules implements SimulationListener {
             throw checker.violated(
                     Liveness.L19.name(),
                     "the cluster",
-                    "that " + Liveness.L19.meaning() + ", from " + Violation.seconds(recovery) + " after the last fault on",
+                    "that " + Liveness.L19.meaning() + ", from " + Violation.seconds(recovery)
+                            + " after the last fault on",
                     "after " + Violation.seconds(calm) + " " + String.join("; ", wrong));
         }
     }

@@ -67,9 +67,8 @@ final class Departures implements SimulationListener {
     }
 
     private void dropped(Caller caller, Instance instance) {
-        Set<MemberStatus> informed = instance.isProxied()
-                ? Set.of(MemberStatus.ALIVE)
-                : Set.of(MemberStatus.LEAVING, MemberStatus.LEFT);
+        Set<MemberStatus> informed =
+                instance.isProxied() ? Set.of(MemberStatus.ALIVE) : Set.of(MemberStatus.LEAVING, MemberStatus.LEFT);
         if (instance.isWithdrawn()
                 && status(caller, instance).filter(informed::contains).isPresent()) {
             seenLeaving.add(new Seen(caller, instance));
@@ -86,14 +85,15 @@ final class Departures implements SimulationListener {
         if (instance.isWithdrawn() && seenLeaving.contains(seen)) {
             violated(caller, instance, "again, after it has seen it leave");
         }
-        instance.leftFor().ifPresent(left -> excuse(caller, instance, left, isNew)
-                .ifPresentOrElse(
-                        cause -> checker.count("offered after it left: " + cause),
-                        () -> violated(
-                                caller,
-                                instance,
-                                (isNew ? "for the first time, " : "again, ") + Violation.seconds(left)
-                                        + " after it has left")));
+        instance.leftFor()
+                .ifPresent(left -> excuse(caller, instance, left, isNew)
+                        .ifPresentOrElse(
+                                cause -> checker.count("offered after it left: " + cause),
+                                () -> violated(
+                                        caller,
+                                        instance,
+                                        (isNew ? "for the first time, " : "again, ") + Violation.seconds(left)
+                                                + " after it has left")));
     }
 
     private Optional<String> excuse(Caller caller, Instance instance, Duration left, boolean isNew) {

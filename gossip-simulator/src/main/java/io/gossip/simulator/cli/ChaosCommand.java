@@ -65,7 +65,8 @@ final class ChaosCommand implements Callable<Integer> {
 
     @Option(
             names = "--catalogs",
-            description = "Checks what callers see, in clusters with a past and with outages of up to ten times the duration.")
+            description =
+                    "Checks what callers see, in clusters with a past and with outages of up to ten times the duration.")
     private boolean catalogs;
 
     @Mixin
@@ -85,24 +86,21 @@ final class ChaosCommand implements Callable<Integer> {
         AtomicInteger failed = new AtomicInteger();
         long first = seed.seed();
         Iterable<Integer> numbers = () -> IntStream.range(0, runs).iterator();
-        parallel.run(
-                numbers,
-                number -> drawn(first + number).run(),
-                (number, outcome) -> {
-                    coverage.add(outcome.coverage());
-                    recoveries.addAll(outcome.recoveries());
-                    out.println(outcome);
-                    if (verbose && outcome.isGood()) {
-                        out.println("    " + outcome.replayCommand());
-                    }
-                    out.flush();
-                    if (!outcome.isGood()) {
-                        failed.incrementAndGet();
-                        out.println("Looking for a smaller run that violates the same rule ...");
-                        out.flush();
-                        out.println(outcome.run().smallest(outcome));
-                    }
-                });
+        parallel.run(numbers, number -> drawn(first + number).run(), (number, outcome) -> {
+            coverage.add(outcome.coverage());
+            recoveries.addAll(outcome.recoveries());
+            out.println(outcome);
+            if (verbose && outcome.isGood()) {
+                out.println("    " + outcome.replayCommand());
+            }
+            out.flush();
+            if (!outcome.isGood()) {
+                failed.incrementAndGet();
+                out.println("Looking for a smaller run that violates the same rule ...");
+                out.flush();
+                out.println(outcome.run().smallest(outcome));
+            }
+        });
         if (verbose) {
             out.println("\nHow often each event occurred in all runs:\n" + coverage);
         }
@@ -111,13 +109,16 @@ final class ChaosCommand implements Callable<Integer> {
         }
         out.println("\n" + failed + " of " + runs + " runs failed");
         out.println("to repeat one, use its seed: java -jar gossip-simulator.jar chaos -v --runs 1 --nodes " + nodes
-                + " --duration " + Notation.duration(duration) + (catalogs ? " --catalogs" : "") + " --seed " + seed.seed());
+                + " --duration " + Notation.duration(duration) + (catalogs ? " --catalogs" : "") + " --seed "
+                + seed.seed());
         out.flush();
         return failed.get() == 0 ? 0 : 1;
     }
 
     private ChaosRun drawn(long runSeed) {
-        return catalogs ? ChaosRun.drawnWithCatalogs(runSeed, nodes, duration) : ChaosRun.drawn(runSeed, nodes, duration);
+        return catalogs
+                ? ChaosRun.drawnWithCatalogs(runSeed, nodes, duration)
+                : ChaosRun.drawn(runSeed, nodes, duration);
     }
 
     private static String describe(List<Duration> recoveries) {

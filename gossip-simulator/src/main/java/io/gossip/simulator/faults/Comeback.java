@@ -30,7 +30,8 @@ public enum Comeback {
     /** Starts a process on each host that has none. */
     void start(Simulation simulation, List<Host> hosts, RandomGenerator random) {
         List<Host> seeds = seeds(simulation, random);
-        List<Host> down = hosts.stream().filter(host -> host.life().isEmpty()).distinct().toList();
+        List<Host> down =
+                hosts.stream().filter(host -> host.life().isEmpty()).distinct().toList();
         for (int i = 1; this == SWAPPED && i < down.size(); i++) {
             down.get(i).swapAddresses(down.get(i - 1));
         }

@@ -35,7 +35,9 @@ record Deploy(Targets targets, Duration pause, boolean silent, Comeback comeback
             if (life.isRunning() && !life.loop().isPaused()) {
                 leaving.add(life);
                 // A step of its own, because a process cannot be killed in the middle of one of its steps.
-                life.leave(TIMEOUT, () -> simulation.after(Duration.ZERO, () -> replace(simulation, List.of(life), random)));
+                life.leave(
+                        TIMEOUT,
+                        () -> simulation.after(Duration.ZERO, () -> replace(simulation, List.of(life), random)));
             }
         });
         rounds.next();
@@ -46,7 +48,8 @@ record Deploy(Targets targets, Duration pause, boolean silent, Comeback comeback
     }
 
     private void replace(Simulation simulation, List<Life> leaving, RandomGenerator random) {
-        List<Host> hosts = leaving.stream().filter(Life::isRunning).map(Life::host).toList();
+        List<Host> hosts =
+                leaving.stream().filter(Life::isRunning).map(Life::host).toList();
         hosts.forEach(silent ? Host::powerOff : Host::crash);
         comeback.start(simulation, hosts, random);
     }

@@ -70,9 +70,9 @@ public final class Pod {
 
     private void call() {
         if (!ended) {
-            catalog().instances(CALLED).forEach(called -> started.join()
-                    .processWatch()
-                    .keep(called.member()));
+            catalog()
+                    .instances(CALLED)
+                    .forEach(called -> started.join().processWatch().keep(called.member()));
             environment.loop().schedule(BETWEEN_CALLS.toNanos(), this::call);
         }
     }
@@ -117,7 +117,8 @@ public final class Pod {
         for (int i = Math.max(1, count - registered.size()); i > 0; i--) {
             int number = ++registrations;
             Instance added = pods.add(own.id() + "/" + number, "legacy" + number % SERVICES, own.member(), true);
-            String host = "legacy" + number + ".host" + Integer.toHexString(own.id().hashCode());
+            String host =
+                    "legacy" + number + ".host" + Integer.toHexString(own.id().hashCode());
             registered.put(
                     added,
                     new ProxiedInstance(
@@ -138,7 +139,9 @@ public final class Pod {
         surplus.forEach(registered::remove);
         surplus.forEach(Instance::withdraw);
         List<ProxiedInstance> all = List.copyOf(registered.values());
-        after(started.thenCompose(serf -> new ProxiedInstances(serf).offer(all)), () -> surplus.forEach(Instance::left));
+        after(
+                started.thenCompose(serf -> new ProxiedInstances(serf).offer(all)),
+                () -> surplus.forEach(Instance::left));
     }
 
     /**
