@@ -86,7 +86,7 @@ final class Departures implements SimulationListener {
             violated(caller, instance, "again, after it has seen it leave");
         }
         instance.leftFor()
-                .ifPresent(left -> excuse(caller, instance, left, isNew)
+                .ifPresent(left -> excuse(caller, instance, left)
                         .ifPresentOrElse(
                                 cause -> checker.count("offered after it left: " + cause),
                                 () -> violated(
@@ -96,7 +96,7 @@ final class Departures implements SimulationListener {
                                                 + " after it has left")));
     }
 
-    private Optional<String> excuse(Caller caller, Instance instance, Duration left, boolean isNew) {
+    private Optional<String> excuse(Caller caller, Instance instance, Duration left) {
         if (!heard.contains(instance)) {
             return Optional.of("no member has heard of it");
         }
