@@ -96,7 +96,7 @@ final class NodeParts implements Transport.Handler {
         this.ownMeta = new OwnMeta(config, address, application, sender, proofs);
         this.pendingAcks = new PendingAcks(environment.nonces());
         Shortcut shortcut = new Shortcut(config, loop, table, sender, this::keyIsNew);
-        this.rollCall = new RollCall(config, loop, table, pendingAcks, sender, this::streamClient);
+        this.rollCall = new RollCall(config, loop, table, pendingAcks, sender, this::streamClient, this::keyIsNew);
         this.hearsay = new Hearsay(config, loop, table, rollCall);
         this.absence = new Absence(config, loop, table, rollCall, membershipNews, this::exchange);
         this.membership = new Membership(
@@ -128,6 +128,7 @@ final class NodeParts implements Transport.Handler {
         SecureStreams streams = new SecureStreams(
                 loop, transport, config.framing(), codec, environment.nonces(), table::memberAt, packetKeys, badInput);
         this.streamClient = new StreamClient(loop, streams, badInput, metrics);
+        Helpers helpers = new Helpers(config, loop, table);
         this.probeTools = new Probe.Tools(
                 config,
                 loop,
@@ -136,6 +137,7 @@ final class NodeParts implements Transport.Handler {
                 application,
                 health,
                 pendingAcks,
+                helpers,
                 sender,
                 shortcut,
                 streamClient,
@@ -143,7 +145,7 @@ final class NodeParts implements Transport.Handler {
                 warnings,
                 metrics);
         this.failureDetector = new FailureDetector(probeTools, environment.random());
-        this.watches = new Watches(probeTools, failureDetector, streams, badInput);
+        this.watches = new Watches(probeTools, failureDetector, streams, badInput, environment.random());
         application.onChange(watches::changed);
         this.antiEntropy = new AntiEntropy(
                 config, loop, table, membership, hearsay, absence, application, streamClient, metrics, environment.random(), warnings);
@@ -182,7 +184,11 @@ final class NodeParts implements Transport.Handler {
                 membership,
                 pendingAcks,
                 indirectPings,
-                this::pinged,
+                pinger -> {
+                    absence.pinged();
+                    reachability.pinged();
+                    helpers.pingedBy(pinger);
+                },
                 rejoiner::pingedByStranger,
                 certified ? new MissingKeys(loop, table, streamClient, config) : null,
                 packetKeys,
@@ -249,11 +255,6 @@ final class NodeParts implements Transport.Handler {
     /** Whether many members may lack the key of this node's packets. */
     boolean keyIsNew() {
         return packetKeys != null && packetKeys.areSpreading();
-    }
-
-    private void pinged() {
-        absence.pinged();
-        reachability.pinged();
     }
 
     private void exchange(InetSocketAddress member, Consumer<@Nullable String> done) {

@@ -403,7 +403,7 @@ public final class SerfNode {
 
     /** Must be called each time the members have been published. */
     void published() {
-        recorder.published(members, memberlist, clock.time() - 1, userEvents.past());
+        recorder.published(members, memberlist::lostMembers, memberlist::lostSince, clock.time() - 1, userEvents.past());
     }
 
     /** Announces this node and starts all periodic tasks. */

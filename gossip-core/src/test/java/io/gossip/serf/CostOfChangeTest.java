@@ -1,4 +1,5 @@
 package io.gossip.serf;
+import java.util.Map;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -42,7 +43,7 @@ class CostOfChangeTest {
             int[] next = {size};
             long cost = Allocation.of(() -> {
                 rig.join("n" + next[0]++);
-                recorder.published(rig.members, List::of, 0, 0);
+                recorder.published(rig.members, List::of, Map::of, 0, 0);
                 rig.settle();
             });
             assertThat(file.snapshot().members()).hasSize(next[0]);
