@@ -3,11 +3,13 @@ package io.gossip.simulator.check;
 import io.gossip.discovery.Catalog;
 import io.gossip.discovery.ServiceInstance;
 import io.gossip.serf.Member;
+import io.gossip.serf.MemberStatus;
 import io.gossip.simulator.Life;
 import io.gossip.simulator.internal.Instance;
 import io.gossip.simulator.internal.Pod;
 import io.gossip.simulator.internal.Pods;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -51,6 +53,24 @@ final class Caller {
     /** What its node knows of the member that announces an instance. */
     Optional<Member> memberOf(Instance instance) {
         return pod.member(instance.member());
+    }
+
+    /** Whether it offers an instance as the last one of its service, because the member has failed together with most others. */
+    boolean keeps(Instance instance) {
+        return memberOf(instance).filter(Caller::isKept).isPresent();
+    }
+
+    /** Whether the members that it keeps outnumber the live ones. It cannot tell their end from a cut. */
+    boolean hasLostMost() {
+        List<Member> members = pod.members();
+        return members.stream().filter(Caller::isKept).count()
+                > members.stream()
+                        .filter(member -> member.status() == MemberStatus.ALIVE)
+                        .count();
+    }
+
+    private static boolean isKept(Member member) {
+        return member.status() == MemberStatus.FAILED && member.suspected();
     }
 
     /** An instance and its member, for the report of a violation. */

@@ -19,7 +19,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>{@link Liveness#L19} is checked in each pause between faults, and after the last one. From {@link #RECOVERY} after the beginning of the
  * pause to its end, every pod offers each instance that serves, avoids none of them, and offers no other. What is part of normal operation
- * does not end a pause; instances that have come or gone within {@link #FRESHNESS} are left out instead.
+ * does not end a pause; instances that have come or gone within {@link #FRESHNESS} are left out instead. A pod that has lost most
+ * members at once keeps the last instances of their services, as {@link io.gossip.discovery.Catalog} says.
  */
 public final class CatalogRules implements SimulationListener {
 
@@ -175,7 +176,12 @@ public final class CatalogRules implements SimulationListener {
                 }
             }
             for (Instance instance : caller.offered().keySet()) {
-                if (!instance.isServing() && isDue(instance, calm)) {
+                if (instance.isServing() || !isDue(instance, calm)) {
+                    continue;
+                }
+                if (caller.keeps(instance) && caller.hasLostMost()) {
+                    checker.count("offered after it ended: most members have failed together");
+                } else {
                     wrong.add(caller + " offers " + caller.show(instance) + ", which ended "
                             + Violation.seconds(instance.unchangedFor()) + " ago");
                 }

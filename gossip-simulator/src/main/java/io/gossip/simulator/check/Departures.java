@@ -70,7 +70,7 @@ final class Departures implements SimulationListener {
         Set<MemberStatus> informed =
                 instance.isProxied() ? Set.of(MemberStatus.ALIVE) : Set.of(MemberStatus.LEAVING, MemberStatus.LEFT);
         if (instance.isWithdrawn()
-                && status(caller, instance).filter(informed::contains).isPresent()) {
+                && caller.memberOf(instance).map(Member::status).filter(informed::contains).isPresent()) {
             seenLeaving.add(new Seen(caller, instance));
             if (!caller.life.name().equals(instance.member())) {
                 heard.add(instance);
@@ -103,14 +103,10 @@ final class Departures implements SimulationListener {
         if (left.compareTo(UNDER_WAY) < 0) {
             return Optional.of("older news was under way");
         }
-        if (status(caller, instance).equals(Optional.of(MemberStatus.FAILED))) {
+        if (caller.keeps(instance)) {
             return Optional.of("the last resort of a caller that is cut off");
         }
         return Optional.empty();
-    }
-
-    private static Optional<MemberStatus> status(Caller caller, Instance instance) {
-        return caller.memberOf(instance).map(Member::status);
     }
 
     private void violated(Caller caller, Instance instance, String how) {

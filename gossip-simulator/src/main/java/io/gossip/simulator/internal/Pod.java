@@ -100,6 +100,11 @@ public final class Pod {
         return catalog == null ? Optional.empty() : started.join().member(name);
     }
 
+    /** {@return all members that the node knows, itself included} */
+    public List<Member> members() {
+        return catalog == null ? List.of() : started.join().members();
+    }
+
     /** {@return whether it has neither ended nor begun to leave} */
     public boolean isServing() {
         return own.isServing();
