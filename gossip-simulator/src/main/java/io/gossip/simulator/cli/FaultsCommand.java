@@ -20,6 +20,9 @@ final class FaultsCommand implements Runnable {
     private static final int INDENT = 2;
     private static final int LEAST_WIDTH = 32;
 
+    /** A longer syntax gets a line of its own, so that the table fits 80 columns. */
+    private static final int WIDEST_SYNTAX = 47;
+
     @Spec
     private CommandSpec spec;
 
@@ -53,7 +56,8 @@ final class FaultsCommand implements Runnable {
 
     /** As wide as the terminal. */
     private String table(Map<String, String> lines) {
-        int left = lines.keySet().stream().mapToInt(String::length).max().orElse(0) + 1;
+        int longest = lines.keySet().stream().mapToInt(String::length).max().orElse(0);
+        int left = Math.min(longest, WIDEST_SYNTAX) + 1;
         int right = Math.max(LEAST_WIDTH, spec.usageMessage().width() - left);
         TextTable table = TextTable.forColumns(
                 Help.defaultColorScheme(spec.commandLine().getColorScheme().ansi()),
