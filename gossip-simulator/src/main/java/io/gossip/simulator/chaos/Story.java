@@ -7,6 +7,7 @@ import io.gossip.simulator.faults.Fault;
 import io.gossip.simulator.faults.FaultParser;
 import io.gossip.simulator.faults.FaultScript;
 import io.gossip.simulator.faults.Flip;
+import io.gossip.simulator.faults.Kill;
 import io.gossip.simulator.faults.Leave;
 import io.gossip.simulator.faults.Notation;
 import io.gossip.simulator.faults.Partition;
@@ -16,6 +17,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Set;
 import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -32,6 +34,9 @@ final class Story {
 
     /** A cluster that restarts within ten seconds does so in this many groups. */
     private static final int GROUPS = 4;
+
+    /** Two for each side of a split. */
+    private static final int FEWEST_LEFT = 4;
 
     /** Longer than a leave takes. */
     private static final Duration LEAVE = Duration.ofSeconds(12);
@@ -77,13 +82,15 @@ final class Story {
         now = end.plusMillis(draw.below(4) == 0 ? draw.below(shortMillis / 2) : shortMillis);
     }
 
-    /** One pod after another crashes, each under a name of its own. */
+    /** One pod after another crashes on the last host, each under a name of its own. */
     private Duration crashes() {
-        Comeback comeback = draw.below(4) > 0 ? Comeback.REPLACED : Comeback.RENAMED;
-        Fault crash = new Crash(draw.one(), draw.below(4) > 0, comeback);
+        Targets last = new Targets.Named(Set.of("n" + draw.nodes()));
+        Fault crash = new Crash(last, draw.below(4) > 0, draw.below(4) > 0 ? Comeback.REPLACED : Comeback.RENAMED);
         // A small cluster is cheap to simulate, and has more lost members for each live one.
-        Duration lasts = Duration.ofMillis(shortMillis).multipliedBy(LONG * 3L).dividedBy(draw.nodes());
-        return add(now, lasts, new Flip(draw.time(2_000, 10_000), draw.time(500, 3_000), crash));
+        Duration lasts = Duration.ofMillis(4L * LONG * shortMillis / draw.nodes());
+        Duration end = add(now, lasts, new Flip(draw.time(2_000, 10_000), draw.time(500, 3_000), crash));
+        // Otherwise one pod would be left that does not share this past.
+        return draw.nodes() > FEWEST_LEFT ? add(end.plusSeconds(1), Duration.ZERO, new Kill(last, true)) : end;
     }
 
     /** Returns when the outage and all that began during it have ended. */
