@@ -179,11 +179,11 @@ public final class CatalogRules implements SimulationListener {
                 if (instance.isServing() || !isDue(instance, calm)) {
                     continue;
                 }
-                if (caller.keeps(instance) && caller.hasLostMost()) {
-                    checker.count("offered after it ended: most members have failed together");
-                } else {
+                if (!caller.keeps(instance) || !caller.hasLostMost()) {
                     wrong.add(caller + " offers " + caller.show(instance) + ", which ended "
                             + Violation.seconds(instance.unchangedFor()) + " ago");
+                } else if (calm.equals(recovery)) {
+                    checker.count("offered after it ended: most members have failed together");
                 }
             }
             if (wrong.size() >= EXAMPLES) {
