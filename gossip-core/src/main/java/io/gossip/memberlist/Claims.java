@@ -1,14 +1,14 @@
 package io.gossip.memberlist;
-import io.gossip.wire.Message;
-import io.gossip.wire.Address;
-import java.util.Set;
-import java.util.HashSet;
 
 import io.gossip.runtime.EventLoop;
+import io.gossip.wire.Address;
+import io.gossip.wire.Message;
 import io.gossip.wire.Message.Alive;
 import io.gossip.wire.Message.Suspect;
 import io.gossip.wire.NodeState;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 
 /**
  * Handles nodes that claim the name of a member from a different address. A rescheduled service keeps its name and gets
@@ -127,7 +127,7 @@ final class Claims {
         return true;
     }
 
-    /** Sends a message to the node that has claimed a name. */
+    /** Sends a message to the node of an announcement. */
     void tell(Alive claim, Message message) {
         sender.sendAlone(List.of(message), claim.address().socketAddress(), claim.versions(), PacketSender.NO_LISTENER);
     }

@@ -165,7 +165,10 @@ public final class SerfNode {
                 MergeFilter.delegates(config)
                         .withNode(delegate)
                         .withEvents(lifecycle)
-                        .withConflict(nameVote)
+                        .withConflict((member, other) -> {
+                            lifecycle.claimed(member);
+                            nameVote.conflict(member, other);
+                        })
                         .withPing(coordinates),
                 watcher,
                 outbox,
@@ -207,7 +210,9 @@ public final class SerfNode {
         userEvents.joined(last.eventTime() + 1);
         queries.resume(last.queryTime());
         last.members().forEach(memberlist::lookFor);
-        last.lost().forEach(lost -> memberlist.lookForLost(lost, last.lostSince(lost).orElseGet(loop::calendarTime)));
+        last.lost()
+                .forEach(lost ->
+                        memberlist.lookForLost(lost, last.lostSince(lost).orElseGet(loop::calendarTime)));
         if (!last.members().isEmpty()) {
             delegate.replayEvents(); // those that it has missed
         }
@@ -334,6 +339,11 @@ public final class SerfNode {
         return outgoingQueries;
     }
 
+    /** Sets who handles the messages about attachments. Without one, they are ignored. */
+    void passAttachmentsTo(VersionMessage.Receiver receiver) {
+        delegate.passAttachmentsTo(receiver);
+    }
+
     /** Compares what the members know. */
     Views views() {
         return views;
@@ -403,7 +413,8 @@ public final class SerfNode {
 
     /** Must be called each time the members have been published. */
     void published() {
-        recorder.published(members, memberlist::lostMembers, memberlist::lostSince, clock.time() - 1, userEvents.past());
+        recorder.published(
+                members, memberlist::lostMembers, memberlist::lostSince, clock.time() - 1, userEvents.past());
     }
 
     /** Announces this node and starts all periodic tasks. */
@@ -437,6 +448,11 @@ public final class SerfNode {
      * @param done called when the other members should know them
      */
     public void setTags(Bytes encoded, Runnable done) {
+        setTags(encoded, true, done);
+    }
+
+    /** @param direct whether each member is sent a packet of its own, besides the gossip */
+    void setTags(Bytes encoded, boolean direct, Runnable done) {
         if (encoded.equals(tags)) {
             done.run();
             return;
@@ -446,7 +462,9 @@ public final class SerfNode {
         try {
             memberlist.updateMeta(config.broadcastTimeout(), done);
             views.announced(memberlist.metrics());
-            ownNews.announce(memberlist);
+            if (direct) {
+                ownNews.announce(memberlist);
+            }
         } catch (ConfigurationException e) {
             tags = before;
             throw e;

@@ -120,6 +120,7 @@ class AttachmentsTest {
         void afterAFailedFetchTheTagsAreUsedUntilALaterOneSucceeds() {
             try (RecordedLog log = new RecordedLog()) {
                 cluster.net.blockStreams(at(1), at(2));
+                cluster.net.blockStreams(at(1), at(3));
                 offer(a, Map.of("large", FIRST, "zone", "z"));
                 pass();
                 assertThat(caller.member("a").orElseThrow().tags())
@@ -146,6 +147,7 @@ class AttachmentsTest {
             offer(a, Map.of("large", FIRST, "gossip-unhealthy", "true"));
             pass();
             cluster.net.blockStreams(at(1), at(2));
+            cluster.net.blockStreams(at(1), at(3));
 
             offer(a, Map.of("large", SECOND, "weight", "0"));
             pass();
@@ -243,6 +245,7 @@ class AttachmentsTest {
             cluster.startLikeGo("go", 4, 1);
             cluster.time.advance(Duration.ofSeconds(2));
             cluster.net.blockStreams(at(1), at(2));
+            cluster.net.blockStreams(at(1), at(3));
             AtomicLong toGo = new AtomicLong();
             cluster.net.onStream(piece -> toGo.addAndGet(piece.to().equals(at(4)) ? 1 : 0));
 
@@ -323,6 +326,23 @@ class AttachmentsTest {
 
             assertThat(seen.stream().map(List::size).distinct()).containsExactly(2_000, 1_999);
             assertThat(streamed).hasValueLessThan(whole / 10);
+        }
+
+        @Test
+        void aChangeEncodesAFewPagesAndGivesTheSameListAsAFirstOffer() {
+            List<ProxiedInstance> all = new ArrayList<>(instances(2_000));
+            long whole = Allocation.of(() -> new ProxiedInstances(a).offer(all));
+            atA.offer(all);
+
+            long change = Allocation.of(() -> {
+                all.set(700, instance(700, "DOWN", all.get(700).version() + 1, 300));
+                atA.offer(all);
+            });
+            atB.offer(all);
+            pass();
+
+            assertThat(change).isLessThan(whole / 4);
+            assertThat(a.self().tags()).isEqualTo(b.self().tags());
         }
 
         @Test

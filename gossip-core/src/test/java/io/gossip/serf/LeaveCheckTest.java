@@ -1,9 +1,9 @@
 package io.gossip.serf;
-import java.time.Duration;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.wire.Bytes;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -12,7 +12,8 @@ class LeaveCheckTest {
 
     private final LifecycleRig rig = new LifecycleRig();
     private final List<Bytes> asked = new ArrayList<>();
-    private final LeaveCheck check = new LeaveCheck(rig.loop, rig.clock, rig.members, (to, message) -> asked.add(message));
+    private final LeaveCheck check =
+            new LeaveCheck(rig.loop, rig.clock, rig.members, (to, message) -> asked.add(message));
 
     @Test
     void memberThatIsSaidToLeaveAndStaysIsAskedWithANewerIntent() {
@@ -47,6 +48,19 @@ class LeaveCheckTest {
         rig.joinIntent("successor", 7);
         rig.time.advance(Duration.ofSeconds(10));
         assertThat(asked).hasSize(1);
+    }
+
+    @Test
+    void neitherAPushPullNorTheJoinOfASuccessorEndsALeave() {
+        rig.join("n");
+        rig.leaveIntent("n", 5);
+        rig.lifecycle.intentHeardOf("n", 6);
+        rig.lifecycle.claimed(rig.members.get("n").node());
+        rig.joinIntent("n", 7);
+        assertThat(rig.status("n")).isEqualTo(MemberStatus.LEAVING);
+        rig.time.advance(Duration.ofSeconds(2));
+        rig.joinIntent("n", 8);
+        assertThat(rig.status("n")).as("the member has kept its name").isEqualTo(MemberStatus.ALIVE);
     }
 
     @Test
