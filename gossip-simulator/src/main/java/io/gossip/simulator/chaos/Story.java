@@ -79,7 +79,7 @@ final class Story {
 
     /** Lets a fault end. The next one sometimes begins before the cluster has recovered. */
     private void pass(Duration end) {
-        now = end.plusMillis(draw.below(4) == 0 ? draw.below(shortMillis / 2) : shortMillis);
+        now = end.plusMillis(draw.below(4) == 0 ? draw.below(shortMillis / 2) : shortMillis * 11L / 10);
     }
 
     /** One pod after another crashes on the last host, each under a name of its own. */

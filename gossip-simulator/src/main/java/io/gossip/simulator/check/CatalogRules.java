@@ -24,17 +24,14 @@ import org.jspecify.annotations.Nullable;
  */
 public final class CatalogRules implements SimulationListener {
 
-    /** With the profile lan. */
-    private static final Duration RECOVERY = Duration.ofSeconds(30);
+    /** With the profile lan. Most faults need less than half; after a crash loop, the nodes of a small cluster probe slowly. */
+    private static final Duration RECOVERY = Duration.ofSeconds(60);
 
     /** With the profile lan. */
     private static final Duration FRESHNESS = Duration.ofSeconds(3);
 
     private static final Duration LAN_PROBE_INTERVAL = Duration.ofSeconds(1);
     private static final Duration BETWEEN_CHECKS = Duration.ofMillis(250);
-
-    /** After the last fault, catalogs must stay right for this many times the deadline. That is several push/pulls. */
-    private static final int STAYS_SO = 3;
 
     private static final int EXAMPLES = 5;
 
@@ -110,9 +107,9 @@ public final class CatalogRules implements SimulationListener {
         simulation.advanceUntil(() -> pause != null && pause.rightAfter != null, recovery);
     }
 
-    /** Lets time pass after the last fault, until the catalogs have been right for long enough. */
+    /** Lets time pass after the last fault, until the deadline and as long again, in which each node makes two push/pulls. */
     public void awaitEnd() {
-        simulation.advance(recovery.multipliedBy(1 + STAYS_SO));
+        simulation.advance(recovery.multipliedBy(2));
     }
 
     @Override

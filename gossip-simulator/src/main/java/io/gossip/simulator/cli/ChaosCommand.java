@@ -34,6 +34,9 @@ final class ChaosCommand implements Callable<Integer> {
     private static final Duration SHORTEST = Duration.ofSeconds(1);
     private static final Duration LONGEST = Duration.ofHours(24);
 
+    /** Within which catalogs should be right again; the rule allows more. */
+    private static final Duration AIM = Duration.ofSeconds(30);
+
     @Spec
     private CommandSpec spec;
 
@@ -127,12 +130,14 @@ final class ChaosCommand implements Callable<Integer> {
         return String.format(
                 Locale.ROOT,
                 "from the end of the faults until all catalogs were right, in the %d cases that met the deadline:"
-                        + " median %.1f s, 90 %% %.1f s, 99 %% %.1f s, longest %.1f s",
+                        + " median %.1f s, 90 %% %.1f s, 99 %% %.1f s, longest %.1f s; %d took more than %d s",
                 times.count(),
                 times.percentile(0.5),
                 times.percentile(0.9),
                 times.percentile(0.99),
-                times.max());
+                times.max(),
+                recoveries.stream().filter(time -> time.compareTo(AIM) > 0).count(),
+                AIM.toSeconds());
     }
 
     private void check() {
