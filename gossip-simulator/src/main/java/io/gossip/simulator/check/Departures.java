@@ -70,7 +70,10 @@ final class Departures implements SimulationListener {
         Set<MemberStatus> informed =
                 instance.isProxied() ? Set.of(MemberStatus.ALIVE) : Set.of(MemberStatus.LEAVING, MemberStatus.LEFT);
         if (instance.isWithdrawn()
-                && caller.memberOf(instance).map(Member::status).filter(informed::contains).isPresent()) {
+                && caller.memberOf(instance)
+                        .map(Member::status)
+                        .filter(informed::contains)
+                        .isPresent()) {
             seenLeaving.add(new Seen(caller, instance));
             if (!caller.life.name().equals(instance.member())) {
                 heard.add(instance);
