@@ -1,4 +1,6 @@
 package io.gossip.simulator.check;
+import java.util.function.Function;
+import io.gossip.memberlist.Inspection;
 
 import io.gossip.memberlist.Inspection.RunningSuspicion;
 import io.gossip.memberlist.Node;
@@ -28,6 +30,7 @@ final class DirectMessages {
     private static final int SMALL_CLUSTER = 16;
 
     private final Witness witness;
+    private final Function<String, @Nullable Subject> subjects;
     private final Consumer<String> coverage;
 
     /** The packets read in this step that were answered already, by a correction or an objection. */
@@ -44,8 +47,9 @@ final class DirectMessages {
     private final Map<Told, Integer> ownNews = new HashMap<>();
     private final Map<Told, Integer> shortcuts = new HashMap<>();
 
-    DirectMessages(Witness witness, Consumer<String> coverage) {
+    DirectMessages(Witness witness, Function<String, @Nullable Subject> subjects, Consumer<String> coverage) {
         this.witness = witness;
+        this.subjects = subjects;
         this.coverage = coverage;
     }
 
@@ -66,6 +70,8 @@ final class DirectMessages {
         } else if (messages.size() == 1 && first instanceof Alive answer) {
             return mail.isLate()
                     || isCorrection(mail, answer)
+                    || greetsSuccessor(mail, answer)
+                    || isDisputed(mail, answer)
                     || isOwnNews(mail, answer.node(), answer)
                     || isShortcut(mail, answer.node(), answer);
         } else if (messages.size() == 1 && first instanceof Dead leave && leave.isLeave()) {
@@ -73,7 +79,35 @@ final class DirectMessages {
         }
         return messages.size() == 1
                 && first instanceof Suspect suspicion
-                && (isObjection(mail, suspicion) || isShortcut(mail, suspicion.from(), suspicion));
+                && (tellsClaimant(mail, suspicion) || isObjection(mail, suspicion) || isShortcut(mail, suspicion.from(), suspicion));
+    }
+
+    /** A node that has just answered to the name of a member, at another address, is told what it must refute. */
+    private boolean tellsClaimant(Mail mail, Suspect objection) {
+        Belief owner = witness.beliefs().get(objection.node());
+        Inspection before = witness.last();
+        return objection.from().equals(witness.name())
+                && owner != null
+                && !owner.node().address().socketAddress().equals(mail.packet().to())
+                && before != null
+                && before.probesOutOfTurn().stream().anyMatch(ping -> ping.node().equals(objection.node()));
+    }
+
+    /** A process announces itself to a node to which it has just given the name of another. */
+    private boolean greetsSuccessor(Mail mail, Alive own) {
+        return own.node().equals(witness.name())
+                && witness.changes().stream()
+                        .anyMatch(change -> change.isTakeOver()
+                                && change.after().address().socketAddress().equals(mail.packet().to()))
+                && counted("announcement sent to a successor");
+    }
+
+    /** A node that has used an incarnation twice, in different runs, is shown what this process knows of it. */
+    private boolean isDisputed(Mail mail, Alive known) {
+        Subject subject = subjects.apply(known.node());
+        return known.address().socketAddress().equals(mail.packet().to())
+                && subject != null
+                && subject.usedTwice(known.incarnation());
     }
 
     /** In a large cluster, a process sends each of its own suspicions and refutations once to each member. */

@@ -29,7 +29,7 @@ final class GossipRules extends Rules {
     }
 
     private final Map<String, Topic> topics = new HashMap<>();
-    private final DirectMessages direct = new DirectMessages(witness, this::count);
+    private final DirectMessages direct = new DirectMessages(witness, name -> history().subject(name), this::count);
 
     /** Broadcasts of the application may be equal, so all that wait at the same time are counted together. */
     private long broadcastsBefore;

@@ -52,6 +52,11 @@ final class Subject {
         impostors.add(address);
     }
 
+    /** Whether it has announced different things with this incarnation. */
+    boolean usedTwice(long incarnation) {
+        return announcements.getOrDefault(incarnation, Set.of()).size() > 1;
+    }
+
     boolean hasImpostors() {
         return !impostors.isEmpty();
     }

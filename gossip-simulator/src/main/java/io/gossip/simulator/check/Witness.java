@@ -72,6 +72,11 @@ final class Witness {
         return heard;
     }
 
+    /** The changes it has reported in this step. */
+    List<Change> changes() {
+        return changes;
+    }
+
     boolean hears(Predicate<Message> what) {
         return heard.stream().anyMatch(what);
     }
