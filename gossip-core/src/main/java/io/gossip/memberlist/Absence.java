@@ -1,4 +1,7 @@
 package io.gossip.memberlist;
+import java.util.List;
+import java.util.Set;
+import java.util.HashSet;
 
 import io.gossip.runtime.EventLoop;
 import io.gossip.runtime.Timer;
@@ -13,10 +16,10 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Every member is pinged about once in each probe interval. A node that gets no pings is paused or cut off, or the others have forgotten
  * it; the last is the only sign of a suspended host whose clocks stood still. It has missed news, so it exchanges states with the first
- * member that answers. Its regular exchange would come too late, and mostly go to members that are gone.
+ * member that answers. Its regular exchange would come too late, and mostly go to members that are gone. If none answers, it asks the seeds.
  *
  * <p>After a longer absence the others no longer remember which nodes have left, and would believe what this node says about them. Until it
- * is up to date, it is {@linkplain #isOutOfDate out of date}, and speaks only for itself.
+ * is up to date, it is {@linkplain #isOutOfDate out of date}, and its state lists only the members that have answered since.
  */
 final class Absence {
 
@@ -34,7 +37,12 @@ final class Absence {
     private final RollCall rollCall;
     private final BroadcastQueue news;
     private final BiConsumer<InetSocketAddress, Consumer<@Nullable String>> exchange;
+    private final Runnable askSeeds;
     private final long intervalNanos;
+
+    /** The members that have answered while this node is out of date. */
+    private final Set<MemberEntry> confirmed = new HashSet<>();
+
     private long pingedAt;
 
     /** When the last exchange after an absence ended, or this node was last alone. */
@@ -43,6 +51,7 @@ final class Absence {
     private boolean away;
     private boolean outOfDate;
     private boolean exchanging;
+    private boolean searched;
     private @Nullable Timer next;
 
     /**
@@ -57,13 +66,15 @@ final class Absence {
             MemberTable table,
             RollCall rollCall,
             BroadcastQueue news,
-            BiConsumer<InetSocketAddress, Consumer<@Nullable String>> exchange) {
+            BiConsumer<InetSocketAddress, Consumer<@Nullable String>> exchange,
+ Runnable askSeeds) {
         this.config = config;
         this.loop = loop;
         this.table = table;
         this.rollCall = rollCall;
         this.news = news;
         this.exchange = exchange;
+        this.askSeeds = askSeeds;
         this.intervalNanos = config.probing().interval().toNanos();
     }
 
@@ -96,6 +107,65 @@ final class Absence {
         return outOfDate;
     }
 
+    /**
+     * Finds the nodes that this node can tell others about.
+     *
+     * @param then receives the whole table at once, unless this node is out of date
+     */
+    void withKnownNodes(Consumer<List<MemberEntry>> then) {
+        if (!isOutOfDate()) {
+            then.accept(table.entries());
+        } else {
+            new Census(then).start();
+        }
+    }
+
+    /** Calls all members, and waits for their answers for a limited time. */
+    private final class Census {
+
+        private final Consumer<List<MemberEntry>> then;
+        private final Timer limit = loop.schedule(SEARCH_INTERVALS * intervalNanos, this::end);
+        private int open = 1;
+        private boolean ended;
+
+        Census(Consumer<List<MemberEntry>> then) {
+            this.then = then;
+        }
+
+        void start() {
+            for (MemberEntry member : List.copyOf(table.entries())) {
+                if (!isKnown(member)) {
+                    open++;
+                    rollCall.ask(member.name, member.address, answered -> {
+                        if (answered) {
+                            confirmed.add(member);
+                        }
+                        callEnded();
+                    });
+                }
+            }
+            callEnded();
+        }
+
+        private boolean isKnown(MemberEntry entry) {
+            return entry.isGone() || entry.name.equals(config.name()) || confirmed.contains(entry);
+        }
+
+        private void callEnded() {
+            if (--open == 0) {
+                end();
+            }
+        }
+
+        private void end() {
+            limit.cancel();
+            if (!ended) {
+                ended = true;
+                then.accept(table.entries().stream().filter(this::isKnown).toList());
+            }
+        }
+    }
+
     /** Also called for input, which a node reads after a pause before its timers run. */
     void notice() {
         long now = loop.nanoTime();
@@ -112,6 +182,7 @@ final class Absence {
         away |= absentNanos >= AWAY_AFTER_INTERVALS * intervalNanos;
         if (away && !outOfDate && absentNanos >= config.gossip().toTheDead().toNanos()) {
             outOfDate = true;
+            confirmed.clear();
             news.prune(0);
         }
     }
@@ -122,9 +193,13 @@ final class Absence {
         if (!away) {
             outOfDate &= loop.nanoTime() - informedAt < SEARCH_INTERVALS * intervalNanos;
         } else if (!exchanging) {
+            if (searched) {
+                askSeeds.run();
+            }
             table.select(CALLED_AT_ONCE, entry -> entry.state() == NodeState.ALIVE && !entry.name.equals(config.name()))
                     .forEach(this::call);
         }
+        searched = away;
     }
 
     private void call(MemberEntry member) {

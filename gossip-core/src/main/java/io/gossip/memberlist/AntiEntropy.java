@@ -1,4 +1,5 @@
 package io.gossip.memberlist;
+import java.util.function.BooleanSupplier;
 
 import io.gossip.memberlist.StreamClient.Pinged;
 import io.gossip.runtime.EventLoop;
@@ -148,23 +149,24 @@ final class AntiEntropy implements MemberTable.Listener {
 
     /**
      * Collects this node's state for a push/pull: all nodes in the table, including itself and those that are gone, and
-     * the application's state. A node that is out of date lists only itself. May complete later.
+     * the application's state. A node that is out of date first asks its members. May complete later.
      *
      * @param to the receiver
      */
     void localState(InetSocketAddress to, boolean join, Consumer<PushPull> then) {
-        application.localState(
-                join, 0, added -> then.accept(localState(join, added, !proofs.readsFingerprints(to, false))));
+        localState(join, 0, () -> !proofs.readsFingerprints(to, false), then);
     }
 
     /** Like {@code localState}, for the answer to a push/pull that stays in memory until then. */
     void answerTo(PushPull theirs, Consumer<PushPull> then) {
         proofs.heard(theirs, null);
         boolean longProofs = theirs.chains().isEmpty();
-        application.localState(
-                theirs.join(),
-                Application.bytesOf(theirs),
-                added -> then.accept(localState(theirs.join(), added, longProofs)));
+        localState(theirs.join(), Application.bytesOf(theirs), () -> longProofs, then);
+    }
+
+    private void localState(boolean join, long keptBytes, BooleanSupplier longProofs, Consumer<PushPull> then) {
+        application.localState(join, keptBytes, added -> absence.withKnownNodes(
+                known -> then.accept(stateOf(known, join, added, longProofs.getAsBoolean()))));
     }
 
     /** The answer to a push/pull that only asks for chains. */
@@ -172,10 +174,10 @@ final class AntiEntropy implements MemberTable.Listener {
         return proofs.answer(request);
     }
 
-    private PushPull localState(boolean join, Bytes added, boolean longProofs) {
+    private PushPull stateOf(List<MemberEntry> known, boolean join, Bytes added, boolean longProofs) {
         List<PushPullNode> nodes = new ArrayList<>(table.size());
         VersionCheck versions = new VersionCheck(table.entries());
-        for (MemberEntry entry : absence.isOutOfDate() ? List.of(membership.self()) : table.entries()) {
+        for (MemberEntry entry : known) {
             if (versions.mayBeTold(entry)) {
                 nodes.add(new PushPullNode(
                         entry.name,

@@ -1,4 +1,5 @@
 package io.gossip.memberlist;
+import java.util.function.Predicate;
 
 import io.gossip.runtime.EventLoop;
 import io.gossip.wire.Address;
@@ -125,6 +126,20 @@ final class Claims {
         }
         tell(claim, new Suspect(accused, owner.name, config.name()));
         return true;
+    }
+
+    /**
+     * Go nodes and earlier releases wait for the death of the old instance, which takes a long time unless other nodes confirm their suspicion.
+     * They announce a lower version of the application's protocol.
+     */
+    void accuseForOlderMembers(MemberEntry owner, MemberEntry self) {
+        List<Message> suspicion = List.of(new Suspect(owner.incarnation, owner.name, self.name));
+        Predicate<MemberEntry> isOlder = member -> member != owner
+                && member.state() == NodeState.ALIVE
+                && member.versions.delegateMax() < self.versions.delegateMax();
+        for (MemberEntry member : table.select(config.gossip().nodes(), isOlder)) {
+            sender.sendAlone(suspicion, member.address.socketAddress(), member.versions, PacketSender.NO_LISTENER);
+        }
     }
 
     /** Sends a message to the node of an announcement. */

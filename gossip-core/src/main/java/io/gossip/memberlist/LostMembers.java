@@ -117,6 +117,11 @@ final class LostMembers {
         return times;
     }
 
+    /** Whether any of them is split off. */
+    boolean areSplitOff() {
+        return current().stream().anyMatch(lost -> lost.splitOff);
+    }
+
     int size() {
         return current().size();
     }

@@ -512,7 +512,7 @@ public final class MemberlistConfigBuilder {
 
     /**
      * Sets the first delay before the seeds are contacted again: 250 ms by default. It doubles with every attempt. For ten
-     * maximum delays after the start or the loss of a member, it stops at 16 times this value.
+     * maximum delays after the start or the failure of a member, it stops at 16 times this value.
      *
      * @param rejoinInitialBackoff longer than zero
      * @return this builder

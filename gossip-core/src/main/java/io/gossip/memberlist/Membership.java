@@ -399,6 +399,7 @@ final class Membership {
      */
     private void handOver(MemberEntry previous, Alive successor) {
         if (!previous.isGone()) {
+            claims.accuseForOlderMembers(previous, self());
             remove(previous, NodeState.DEAD);
         }
         accept(successor, Origin.SUCCESSOR, Membership::doNothing);

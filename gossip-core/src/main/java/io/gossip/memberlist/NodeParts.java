@@ -98,7 +98,7 @@ final class NodeParts implements Transport.Handler {
         Shortcut shortcut = new Shortcut(config, loop, table, sender, this::keyIsNew);
         this.rollCall = new RollCall(config, loop, table, pendingAcks, sender, this::streamClient, this::keyIsNew);
         this.hearsay = new Hearsay(config, loop, table, rollCall);
-        this.absence = new Absence(config, loop, table, rollCall, membershipNews, this::exchange);
+        this.absence = new Absence(config, loop, table, rollCall, membershipNews, this::exchange, this::askSeeds);
         this.membership = new Membership(
                 config,
                 loop,
@@ -265,6 +265,10 @@ final class NodeParts implements Transport.Handler {
     /** Whether many members may lack the key of this node's packets. */
     boolean keyIsNew() {
         return packetKeys != null && packetKeys.areSpreading();
+    }
+
+    private void askSeeds() {
+        rejoiner.askSeedsAnyway();
     }
 
     private void exchange(InetSocketAddress member, Consumer<@Nullable String> done) {

@@ -1,4 +1,5 @@
 package io.gossip.memberlist;
+import java.util.concurrent.atomic.AtomicInteger;
 
 import io.gossip.runtime.EventLoop;
 import io.gossip.runtime.Timer;
@@ -39,11 +40,12 @@ import org.slf4j.LoggerFactory;
  *
  * <p>The delay between two rounds doubles up to a limit, and is shortened at random by up to a half, so that nodes
  * that start together do not retry in step. Most splits and restarts are over within minutes, so the limit is lower for
- * that time after the start, and after a member has gone.
+ * that time after the start, and after a member has failed or a seed has left.
  *
  * <p>A node that is <em>alone</em> tries all seeds in each round, and a few lost members. In a cluster of any size,
  * about {@value #SEARCHERS} nodes try the seeds and a member that is {@linkplain LostMembers split off}. For each other
- * lost member, all nodes together make about one attempt for each maximum delay.
+ * lost member, all nodes together make about one attempt for each maximum delay, and about two for the address of a seed that keeps
+ * failing while nothing points to a split.
  *
  * <p>A node that is restarted before the others notice, and that is its own only seed, has no node to try. But the others
  * still probe it, so it joins the first one that it does not know.
@@ -104,8 +106,14 @@ final class Rejoiner implements MemberTable.Listener {
     /** The addresses of seeds with which an exchange is running. */
     private final Set<InetSocketAddress> contacted = new HashSet<>();
 
-    /** Seeds that have answered but announce another address, such as a load balancer, and when to ask them again. */
-    private final Map<InetSocketAddress, Long> aliases = new HashMap<>();
+    /** The addresses of seeds at which there is a member. */
+    private final Set<InetSocketAddress> seedMembers = new HashSet<>();
+
+    /** Those at which a member has gone while this node is in a hurry; it will probably be back soon. */
+    private final Set<InetSocketAddress> goneSeeds = new HashSet<>();
+
+    /** When to ask those again that have failed, or that have answered but announce another address, as a load balancer does. */
+    private final Map<InetSocketAddress, Long> paused = new HashMap<>();
 
     private final List<String> firstFailures = new ArrayList<>();
 
@@ -263,6 +271,14 @@ final class Rejoiner implements MemberTable.Listener {
         });
     }
 
+    /** Contacts a few addresses of each seed even if members are listed there, because this node's members may all have been replaced. */
+    void askSeedsAnyway() {
+        for (SeedAddress seed : seeds) {
+            AtomicInteger asked = new AtomicInteger();
+            attemptSeed(seed, address -> !started || own.test(address) || asked.incrementAndGet() > LOST_AT_ONCE);
+        }
+    }
+
     @Override
     public void joined(MemberEntry entry) {
         dismiss(entry.name);
@@ -280,9 +296,16 @@ final class Rejoiner implements MemberTable.Listener {
         }
         boolean isSplit = entry.state() == NodeState.DEAD
                 && lost.failed(SeedAddress.of(entry.name, entry.address), loop.calendarTime(), table.memberCount());
-        hurry();
+        boolean wasSeed = seedMembers.remove(entry.address.socketAddress());
+        if (wasSeed && goneSeeds.size() < MAX_CONTACTED) {
+            goneSeeds.add(entry.address.socketAddress());
+            paused.remove(entry.address.socketAddress());
+        }
+        if (wasSeed || entry.state() == NodeState.DEAD || alone()) {
+            hurry();
+        }
         if (isSplit || alone()) {
-            aliases.clear();
+            paused.clear();
         }
         if (alone()) {
             aloneSince = loop.nanoTime();
@@ -313,10 +336,13 @@ final class Rejoiner implements MemberTable.Listener {
     private void tryOnce() {
         next = null;
         scheduleNext();
-        aliases.values().removeIf(until -> loop.nanoTime() - until >= 0);
+        paused.values().removeIf(until -> loop.nanoTime() - until >= 0);
+        if (!isHasty()) {
+            goneSeeds.clear();
+        }
         lonely = alone();
         if (random.nextInt(Math.max(1, table.memberCount())) < SEARCHERS) {
-            seeds.forEach(this::attemptSeed);
+            seeds.forEach(seed -> attemptSeed(seed, this::isMemberOrPaused));
             lost.oneSplitOff(random).forEach(this::attemptLost);
         }
         if (lonely) {
@@ -353,18 +379,23 @@ final class Rejoiner implements MemberTable.Listener {
     }
 
     /** The name is resolved again while an earlier attempt still waits for an address, which may be out of date. */
-    private void attemptSeed(SeedAddress seed) {
+    private void attemptSeed(SeedAddress seed, Predicate<InetSocketAddress> skipped) {
         if (underWay.stream().noneMatch(other -> other.isSeed && other.where.equals(seed) && !other.resolved)) {
             Attempt attempt = new Attempt(seed, true);
-            Predicate<InetSocketAddress> skipped = address -> {
-                attempt.resolved = true;
-                return needless(address)
-                        || aliases.containsKey(address)
-                        || contacted.contains(address)
-                        || contacted.size() >= MAX_CONTACTED;
-            };
-            attempt.start(skipped, this::exchangeWithSeed);
+            attempt.start(
+                    address -> {
+                        attempt.resolved = true;
+                        return skipped.test(address) || contacted.contains(address) || contacted.size() >= MAX_CONTACTED;
+                    },
+                    this::exchangeWithSeed);
         }
+    }
+
+    private boolean isMemberOrPaused(InetSocketAddress seed) {
+        if (table.memberAt(seed) != null) {
+            seedMembers.add(seed);
+        }
+        return needless(seed) || paused.containsKey(seed);
     }
 
     /** A node in a hurry gives up after one delay, because a connection that began during a split may not notice its end. */
@@ -422,10 +453,8 @@ final class Rejoiner implements MemberTable.Listener {
         contacted.add(seed);
         antiEntropy.exchangeWithSeed(seed, () -> mismatched.set(true), failure -> {
             contacted.remove(seed);
-            if (failure == null && !alone() && !needless(seed)) {
-                // Young nodes ask sooner: a load balancer may have paired them off into several clusters.
-                long eachNanos = Math.min(intervalNanos, loop.nanoTime() - startedAtNanos);
-                aliases.put(seed, loop.nanoTime() + shortened(eachNanos) * table.memberCount());
+            if (!alone() && !needless(seed)) {
+                pause(seed, failure == null);
             }
             if (failure != null && mismatched.get() && started && alone() && !rejected && hasWaited()) {
                 rejected = true;
@@ -437,6 +466,17 @@ final class Rejoiner implements MemberTable.Listener {
             }
             done.accept(failure);
         });
+    }
+
+    /** Young nodes ask again sooner: the seed may start later, or a load balancer may have paired them off into several clusters. */
+    private void pause(InetSocketAddress seed, boolean answered) {
+        long now = loop.nanoTime();
+        long roundNanos = shortened(Math.min(intervalNanos, now - startedAtNanos));
+        if (answered) {
+            paused.put(seed, now + roundNanos * table.memberCount());
+        } else if (!goneSeeds.contains(seed) && !lost.areSplitOff()) {
+            paused.put(seed, now + roundNanos * Math.max(1, table.memberCount() - 2) / 2);
+        }
     }
 
     private boolean hasWaited() {
@@ -459,15 +499,7 @@ final class Rejoiner implements MemberTable.Listener {
      * become a member in the meantime.
      */
     private boolean needless(InetSocketAddress address) {
-        if (!started || own.test(address)) {
-            return true;
-        }
-        for (MemberEntry entry : table.entries()) {
-            if (!entry.isGone() && entry.address.socketAddress().equals(address)) {
-                return true;
-            }
-        }
-        return false;
+        return !started || own.test(address) || table.memberAt(address) != null;
     }
 
     private void tried(SeedAddress where, boolean isSeed, JoinResult result) {

@@ -82,7 +82,10 @@ final class RollCall {
      * @param answered receives whether the node has answered within about a probe interval
      */
     void ask(String name, Address address, Consumer<Boolean> answered) {
-        if (stopped || isFull()) {
+        if (stopped) {
+            return;
+        }
+        if (isFull()) {
             answered.accept(false);
             return;
         }

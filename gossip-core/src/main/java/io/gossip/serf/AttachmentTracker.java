@@ -53,6 +53,9 @@ final class AttachmentTracker implements Pages.Store, VersionSearches.Store {
     /** After this many requests without progress, packets may be what fails, and streams are tried. */
     private static final int REQUESTS = 8;
 
+    /** The owner's children open a stream to it after this many, because no other member has the pages if packets do not reach it. */
+    private static final int REQUESTS_TO_OWNER = 2;
+
     /** The most versions of one attachment that are waited for. Requests for more are further apart than a search lasts. */
     private static final int MAX_SOUGHT = 64;
 
@@ -426,7 +429,11 @@ final class AttachmentTracker implements Pages.Store, VersionSearches.Store {
             if (!mayFetch(row)) {
                 return;
             }
-            if (requests < REQUESTS) {
+            Member parent = requests == REQUESTS_TO_OWNER ? tree.parent(row.key.member) : null;
+            if (parent != null && parent.name().equals(row.key.member)) {
+                askAgainLater(row, requests + 1);
+                searches.download(Map.of(row.seek(), List.of(row.owner())));
+            } else if (requests < REQUESTS) {
                 askAgainLater(row, requests + 1);
                 searches.askAnyone(row.seek());
             } else {

@@ -19,8 +19,8 @@ import java.util.stream.Stream;
  * Detects when most members fall silent at once, because then it is more likely that this node is cut off. Members that fell silent together
  * stay {@linkplain Member#suspected suspected} after they have failed, so that callers keep using the services they know. Two kinds of
  * members are not kept: those whose hosts refuse connections, because their processes have ended, and those that had already fallen silent
- * while the others still answered. Members that fall silent soon after they have joined are kept with the others, but do not count: a
- * process that crashes again and again under new names would outnumber a small cluster.
+ * while the others still answered. Members that fall silent soon after they have joined stop counting when
+ * another node joins, because a process that crashes again and again under new names would outnumber a small cluster.
  *
  * <p>Most members are silent if they outnumber this node and the members that it can reach. A node that is cut off probes slowly and needs
  * minutes to suspect everyone, so at first only the few members that have just answered its probes count as reachable. Once {@value #SAMPLE}
@@ -79,6 +79,9 @@ final class CutOffCheck {
     private final NavigableSet<MemberRow> missed;
 
     /** Those of the silent and the missed members that do not count. */
+    private final Set<MemberRow> replaced;
+
+    /** The short-lived members that have fallen silent since the last join. */
     private final Set<MemberRow> shortLived;
 
     private final long startedAtNanos;
@@ -108,8 +111,9 @@ final class CutOffCheck {
         this.answering = members.select(row -> mayAnswer(row) && hasAnswered(row), new LinkedHashSet<>());
         this.failed = members.select(row -> hasFailedSilently(row) && !row.suspected, new LinkedHashSet<>());
         this.missed = members.select(row -> hasFailedSilently(row) && row.suspected, new TreeSet<>(BY_LAST_ANSWER));
-        this.shortLived = members.select(
-                row -> row.shortLived
+        this.shortLived = members.select(row -> row.shortLived && !row.replaced, new LinkedHashSet<>());
+ this.replaced = members.select(
+                row -> row.replaced
                         && row.suspected
                         && !row.refused
                         && (members.isPresentOther(row) || hasFailedSilently(row)),
@@ -121,6 +125,7 @@ final class CutOffCheck {
     void fellSilent(MemberRow row) {
         long now = loop.nanoTime();
         row.shortLived = now - row.joinedAtNanos < Math.min(SHORT_LIFE_NANOS, (now - startedAtNanos) / 2);
+        row.replaced = false;
         sample.clear();
     }
 
@@ -142,7 +147,7 @@ final class CutOffCheck {
             }
         }
         if (isCutOff(missed.size()
-                + (int) together.stream().filter(row -> !row.shortLived).count())) {
+                + (int) together.stream().filter(row -> !row.replaced).count())) {
             if (missed.isEmpty() || witnesses >= WITNESSES) {
                 witnesses = 0;
                 behindTheCut.clear();
@@ -163,7 +168,7 @@ final class CutOffCheck {
     private boolean isCutOff(int together) {
         answering.removeIf(row -> !hasAnswered(row));
         int reachable = sample.size() < SAMPLE ? answering.size() : members.presentOthers() - silent.size();
-        return together + silent.size() - shortLived.size() > reachable + 1;
+        return together + silent.size() - replaced.size() > reachable + 1;
     }
 
     private static boolean hasFailedSilently(MemberRow row) {
@@ -201,7 +206,13 @@ final class CutOffCheck {
 
     /** Called when a node has joined. */
     void joined(MemberRow row) {
-        row.joinedAtNanos = loop.nanoTime();
+        if (row.cause.reason() != Cause.Reason.RETURNED) {
+            row.joinedAtNanos = loop.nanoTime();
+        }
+        for (MemberRow earlier : List.copyOf(shortLived)) {
+            earlier.replaced = true;
+            members.changed(earlier);
+        }
         answered(row);
         if (behindTheCut.remove(row.node().address()) && ++witnesses == WITNESSES) {
             connectedAtNanos = loop.nanoTime();

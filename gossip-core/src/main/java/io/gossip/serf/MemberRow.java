@@ -25,11 +25,14 @@ final class MemberRow {
     /** When this node learned of its current incarnation, or that it is gone. */
     long newsAtNanos;
 
-    /** When it last became a member. */
+    /** When it became a member at its address. */
     long joinedAtNanos;
 
     /** Whether it fell silent soon after that; see {@link CutOffCheck}. */
     boolean shortLived;
+
+    /** Whether it was short-lived, and a node has joined since it fell silent. */
+    boolean replaced;
 
     /** Until when a node at another address may be about to take over its name; null if none has claimed it. */
     @Nullable

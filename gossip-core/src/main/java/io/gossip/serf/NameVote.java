@@ -36,8 +36,11 @@ final class NameVote implements ConflictDelegate {
 
     private static final Logger log = LoggerFactory.getLogger(NameVote.class);
 
-    /** By then the push/pull has ended by which this node learned of the conflict, and it knows the members. */
-    private static final long DELAY_NANOS = Duration.ofSeconds(1).toNanos();
+    /**
+     * By then this node knows the members, and they have given it the name if the other node is silent. Votes from before that would take the
+     * name from both nodes.
+     */
+    private static final long DELAY_NANOS = Duration.ofSeconds(2).toNanos();
 
     /** The time between two votes. */
     private static final long PAUSE_NANOS = Duration.ofSeconds(10).toNanos();

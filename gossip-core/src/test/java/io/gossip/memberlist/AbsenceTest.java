@@ -59,14 +59,16 @@ class AbsenceTest {
     }
 
     @Test
-    void afterALongPauseANodeSpeaksOnlyForItselfUntilItIsUpToDate() {
+    void afterALongPauseAStateListsOnlyTheMembersThatAnswer() {
         b.answersPings();
         rig.virtualLoop.pause();
         rig.time.advance(Duration.ofMinutes(5));
-        assertThat(namesInState()).containsExactly("a");
+        Peer.Dialogue lookUp = rig.stranger("z").asks(new PushPull(false, List.of(), Bytes.EMPTY, 0));
         rig.virtualLoop.resume();
-        rig.advanceMillis(4100);
-        assertThat(namesInState()).contains("a", "b");
+        rig.advanceMillis(1000);
+        assertThat(((PushPull) lookUp.answers.get(0)).nodes())
+                .extracting(PushPullNode::name)
+                .containsExactlyInAnyOrder("a", "b");
     }
 
     @Test

@@ -34,6 +34,16 @@ class ClaimsTest {
     }
 
     @Test
+    void membersOfAnOlderReleaseAreHelpedToDeclareTheOldInstanceDead() {
+        rig = new Rig(settings -> settings.delegateVersions(new DelegateVersions(0, 1, 0)));
+        rig.peer("b");
+        Peer older = rig.peer("c");
+        claim(true);
+        rig.advanceMillis(1000);
+        assertThat(older.heard(Suspect.class)).containsExactly(Say.suspect("b", 1, "a"));
+    }
+
+    @Test
     void aMemberThatAnswersNeverLosesItsName() {
         rig.peer("b").answersPings();
         claim(true);

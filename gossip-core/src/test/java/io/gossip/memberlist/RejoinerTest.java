@@ -48,14 +48,40 @@ class RejoinerTest {
     }
 
     @Test
-    void hurriesAgainWhenAMemberHasGone() {
+    void hurriesAgainWhenASeedHasLeftButNotForOtherMembers() {
         rig.peers("b", "c", "d", "e");
-        start("10.0.0.9");
+        start("10.0.0.2");
         rig.time.advance(Duration.ofMinutes(10));
+        attempts.clear();
+        rig.membership.dead(left("c", 1));
+        rig.time.advance(Duration.ofMinutes(1));
+        assertThat(attempts).hasSize(2);
         attempts.clear();
         rig.membership.dead(left("b", 1));
         rig.time.advance(Duration.ofSeconds(12));
         assertThat(attempts).hasSize(3);
+    }
+
+    @Test
+    void aSeedThatKeepsFailingIsLeftInPeaceEvenInAHurry() {
+        rig.peers("b", "c", "d", "e", "f");
+        Peer foreign = rig.stranger("z").answersStreams(request -> null);
+        start(host(foreign));
+        rig.time.advance(Duration.ofMinutes(10));
+        foreign.requests.clear();
+        rig.membership.dead(dead("b", 1, "c"));
+        rig.time.advance(Duration.ofMinutes(5));
+        assertThat(foreign.requests).hasSizeBetween(3, 8);
+    }
+
+    @Test
+    void aNodeThatWasAwayAsksASeedAtTheAddressOfAMember() {
+        Peer b = rig.peer("b").answersStreams(request -> view());
+        Rejoiner rejoiner = start("10.0.0.2");
+        rig.time.runUntilIdle();
+        rig.virtualLoop.run(rejoiner::askSeedsAnyway);
+        rig.time.runUntilIdle();
+        assertThat(b.requests).hasSize(1);
     }
 
     @Test

@@ -179,8 +179,23 @@ class CutOffCheckTest {
         rig.time.advance(Duration.ofMinutes(5));
         List<String> crashed = growTo(20);
         crashed.forEach(rig::suspected);
+        rig.join("the last one");
         crashed.forEach(rig::gone);
         assertThat(suspected()).isEmpty();
+    }
+
+    @Test
+    void aCutRightAfterADeploymentOrAnotherCutIsNoticed() {
+        rig.time.advance(Duration.ofMinutes(5));
+        List<String> deployed = growTo(20);
+        for (int cut = 0; cut < 2; cut++) {
+            deployed.forEach(rig::suspected);
+            deployed.forEach(rig::gone);
+            checkLater();
+            assertThat(suspected()).hasSize(15);
+            deployed.forEach(rig::join);
+            rig.time.advance(Duration.ofSeconds(20));
+        }
     }
 
     @Test
