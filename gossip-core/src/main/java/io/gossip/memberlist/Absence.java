@@ -1,12 +1,12 @@
 package io.gossip.memberlist;
-import java.util.List;
-import java.util.Set;
-import java.util.HashSet;
 
 import io.gossip.runtime.EventLoop;
 import io.gossip.runtime.Timer;
 import io.gossip.wire.NodeState;
 import java.net.InetSocketAddress;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -67,7 +67,7 @@ final class Absence {
             RollCall rollCall,
             BroadcastQueue news,
             BiConsumer<InetSocketAddress, Consumer<@Nullable String>> exchange,
- Runnable askSeeds) {
+            Runnable askSeeds) {
         this.config = config;
         this.loop = loop;
         this.table = table;

@@ -1,5 +1,4 @@
 package io.gossip.memberlist;
-import java.util.function.BooleanSupplier;
 
 import io.gossip.memberlist.StreamClient.Pinged;
 import io.gossip.runtime.EventLoop;
@@ -17,6 +16,7 @@ import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
@@ -165,8 +165,11 @@ final class AntiEntropy implements MemberTable.Listener {
     }
 
     private void localState(boolean join, long keptBytes, BooleanSupplier longProofs, Consumer<PushPull> then) {
-        application.localState(join, keptBytes, added -> absence.withKnownNodes(
-                known -> then.accept(stateOf(known, join, added, longProofs.getAsBoolean()))));
+        application.localState(
+                join,
+                keptBytes,
+                added -> absence.withKnownNodes(
+                        known -> then.accept(stateOf(known, join, added, longProofs.getAsBoolean()))));
     }
 
     /** The answer to a push/pull that only asks for chains. */

@@ -1,5 +1,4 @@
 package io.gossip.memberlist;
-import java.util.function.Predicate;
 
 import io.gossip.runtime.EventLoop;
 import io.gossip.wire.Address;
@@ -10,6 +9,7 @@ import io.gossip.wire.NodeState;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /**
  * Handles nodes that claim the name of a member from a different address. A rescheduled service keeps its name and gets

@@ -1,5 +1,4 @@
 package io.gossip.memberlist;
-import java.util.concurrent.atomic.AtomicInteger;
 
 import io.gossip.runtime.EventLoop;
 import io.gossip.runtime.Timer;
@@ -17,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
@@ -385,7 +385,9 @@ final class Rejoiner implements MemberTable.Listener {
             attempt.start(
                     address -> {
                         attempt.resolved = true;
-                        return skipped.test(address) || contacted.contains(address) || contacted.size() >= MAX_CONTACTED;
+                        return skipped.test(address)
+                                || contacted.contains(address)
+                                || contacted.size() >= MAX_CONTACTED;
                     },
                     this::exchangeWithSeed);
         }

@@ -112,7 +112,7 @@ final class CutOffCheck {
         this.failed = members.select(row -> hasFailedSilently(row) && !row.suspected, new LinkedHashSet<>());
         this.missed = members.select(row -> hasFailedSilently(row) && row.suspected, new TreeSet<>(BY_LAST_ANSWER));
         this.shortLived = members.select(row -> row.shortLived && !row.replaced, new LinkedHashSet<>());
- this.replaced = members.select(
+        this.replaced = members.select(
                 row -> row.replaced
                         && row.suspected
                         && !row.refused
@@ -157,6 +157,7 @@ final class CutOffCheck {
             }
             cutOffAtNanos = now;
             together.forEach(row -> suspect(row, true));
+            loop.schedule(RETURN_NANOS, this::check); // the first estimate may be wrong
         }
     }
 

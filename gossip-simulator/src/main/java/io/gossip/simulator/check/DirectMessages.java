@@ -1,7 +1,6 @@
 package io.gossip.simulator.check;
-import java.util.function.Function;
-import io.gossip.memberlist.Inspection;
 
+import io.gossip.memberlist.Inspection;
 import io.gossip.memberlist.Inspection.RunningSuspicion;
 import io.gossip.memberlist.Node;
 import io.gossip.wire.Message;
@@ -17,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Recognizes news that a process sends to a single node and for a reason, instead of gossiping it: each reason allows it once. */
@@ -59,6 +59,14 @@ final class DirectMessages {
         objectedTo.clear();
     }
 
+    /** Another node with this name may be suspected at the same incarnation. */
+    void forget(String name) {
+        shortcuts
+                .keySet()
+                .removeIf(told ->
+                        told.news instanceof Suspect suspect && suspect.node().equals(name));
+    }
+
     boolean contains(Mail mail, Message message) {
         List<Message> messages = mail.messages();
         Message first = messages.get(0);
@@ -79,7 +87,9 @@ final class DirectMessages {
         }
         return messages.size() == 1
                 && first instanceof Suspect suspicion
-                && (tellsClaimant(mail, suspicion) || isObjection(mail, suspicion) || isShortcut(mail, suspicion.from(), suspicion));
+                && (tellsClaimant(mail, suspicion)
+                        || isObjection(mail, suspicion)
+                        || isShortcut(mail, suspicion.from(), suspicion));
     }
 
     /** A node that has just answered to the name of a member, at another address, is told what it must refute. */
@@ -90,7 +100,8 @@ final class DirectMessages {
                 && owner != null
                 && !owner.node().address().socketAddress().equals(mail.packet().to())
                 && before != null
-                && before.probesOutOfTurn().stream().anyMatch(ping -> ping.node().equals(objection.node()));
+                && before.probesOutOfTurn().stream()
+                        .anyMatch(ping -> ping.node().equals(objection.node()));
     }
 
     /** A process announces itself to a node to which it has just given the name of another. */
@@ -98,7 +109,10 @@ final class DirectMessages {
         return own.node().equals(witness.name())
                 && witness.changes().stream()
                         .anyMatch(change -> change.isTakeOver()
-                                && change.after().address().socketAddress().equals(mail.packet().to()))
+                                && change.after()
+                                        .address()
+                                        .socketAddress()
+                                        .equals(mail.packet().to()))
                 && counted("announcement sent to a successor");
     }
 

@@ -29,7 +29,8 @@ final class GossipRules extends Rules {
     }
 
     private final Map<String, Topic> topics = new HashMap<>();
-    private final DirectMessages direct = new DirectMessages(witness, name -> history().subject(name), this::count);
+    private final DirectMessages direct =
+            new DirectMessages(witness, name -> history().subject(name), this::count);
 
     /** Broadcasts of the application may be equal, so all that wait at the same time are counted together. */
     private long broadcastsBefore;
@@ -132,6 +133,7 @@ final class GossipRules extends Rules {
     }
 
     private void forget(String name) {
+        direct.forget(name);
         topics.keySet().removeIf(topic -> topic.equals(name) || topic.startsWith(name + REFUSAL));
     }
 

@@ -134,7 +134,7 @@ final class LivenessMutants {
                         "user events are not passed on",
                         replace("io.gossip.serf.SerfDelegate.passOn", StubMethod.INSTANCE),
                         "nodes 30, profile hasty, packet 1400, serf, drills event: ",
-                        1),
+                        3),
                 new Mutant(
                         "L11",
                         "a query has no result",
