@@ -41,6 +41,9 @@ final class Inquiry {
     private Runnable searchEnded = () -> {};
     private Timer next = NO_TIMER;
 
+    /** May become true during a request: if its packet carries the last copy of this node's leave, the node shuts down. */
+    private boolean ended;
+
     /** Creates an inquiry whose helpers forward the target's ack with the given number. */
     Inquiry(Probe.Tools tools, MemberEntry target, long sequence) {
         this.tools = tools;
@@ -56,6 +59,9 @@ final class Inquiry {
 
     /** Asks a helper to ping the target. */
     void ask(MemberEntry helper, boolean nack, Transport.SendListener listener) {
+        if (ended) {
+            return;
+        }
         String self = tools.config().name();
         IndirectPing request = new IndirectPing(sequence, target.address, target.name, nack, null, self);
         InetSocketAddress to = helper.address.socketAddress();
@@ -108,11 +114,15 @@ final class Inquiry {
     }
 
     void end() {
+        ended = true;
         next.cancel();
         pings.forEach(tools.pendingAcks()::remove);
     }
 
     private void search(int askedLast, int roundsLeft, long pauseNanos) {
+        if (ended) {
+            return;
+        }
         next = tools.loop().schedule(pauseNanos, () -> {
             List<MemberEntry> more =
                     roundsLeft == 0 ? List.of() : tools.helpers().choose(2 * askedLast, target, asked);
