@@ -217,6 +217,23 @@ class ChangingAttachmentsTest {
         }
 
         @Test
+        void allMembersStayCurrentIfNoPacketReachesTheOwner() {
+            form(20, 100);
+            cluster.net.add(new LinkRule() {
+                @Override
+                public void packet(VirtualNetwork.Packet packet, Fate fate) {
+                    if (isOn(packet.to(), owner)) {
+                        fate.lose();
+                    }
+                }
+            });
+
+            change(SMALL);
+
+            cluster.await(Duration.ofMillis(1500), ChangingAttachmentsTest.this::allAreCurrent);
+        }
+
+        @Test
         void streamsBringTheListIfNoAnswerArrives() {
             form(1, 100);
             cluster.net.add(new LinkRule() {

@@ -3,6 +3,7 @@ package io.gossip.serf;
 import static io.gossip.serf.VirtualCluster.status;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gossip.virtual.VirtualEventLoop;
 import io.gossip.virtual.VirtualNetwork;
 import io.gossip.wire.Bytes;
 import java.net.InetSocketAddress;
@@ -50,6 +51,24 @@ class ClusterNamesTest {
 
     private static InetSocketAddress address(Serf serf) {
         return serf.self().address().socketAddress();
+    }
+
+    @ParameterizedTest(name = "{0} ms")
+    @ValueSource(ints = {500, 1200, 1600, 2500, 5000})
+    void oneNodeKeepsTheNameIfTheFirstIsPausedWhenTheSecondStarts(int pauseMillis) {
+        List<Serf> others = others(11);
+        Serf first = twin(20);
+        advance(20);
+        VirtualEventLoop paused = cluster.transport("twin").eventLoop();
+        paused.pause();
+        Serf second = twin(21);
+        cluster.time.advance(Duration.ofMillis(pauseMillis));
+        paused.resume();
+        advance(60);
+
+        assertThat(conflicts).hasSize(1);
+        assertThat(allKnow(others, first.nameConflict().isEmpty() ? first : second))
+                .isTrue();
     }
 
     @Test
