@@ -1,5 +1,6 @@
 package io.gossip.serf;
 
+import static io.gossip.serf.Vectors.ascii;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.discovery.ServiceCatalog;
@@ -31,6 +32,7 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
@@ -219,14 +221,7 @@ class ChangingAttachmentsTest {
         @Test
         void allMembersStayCurrentIfNoPacketReachesTheOwner() {
             form(20, 100);
-            cluster.net.add(new LinkRule() {
-                @Override
-                public void packet(VirtualNetwork.Packet packet, Fate fate) {
-                    if (isOn(packet.to(), owner)) {
-                        fate.lose();
-                    }
-                }
-            });
+            lose(packet -> isOn(packet.to(), owner));
 
             change(SMALL);
 
@@ -236,14 +231,7 @@ class ChangingAttachmentsTest {
         @Test
         void streamsBringTheListIfNoAnswerArrives() {
             form(1, 100);
-            cluster.net.add(new LinkRule() {
-                @Override
-                public void packet(VirtualNetwork.Packet packet, Fate fate) {
-                    if (packet.bytes().length > 500) {
-                        fate.lose();
-                    }
-                }
-            });
+            lose(packet -> packet.bytes().length > 500);
 
             change(600);
 
@@ -463,6 +451,17 @@ class ChangingAttachmentsTest {
         return node;
     }
 
+    private void lose(Predicate<VirtualNetwork.Packet> lost) {
+        cluster.net.add(new LinkRule() {
+            @Override
+            public void packet(VirtualNetwork.Packet packet, Fate fate) {
+                if (lost.test(packet)) {
+                    fate.lose();
+                }
+            }
+        });
+    }
+
     private void onReleased(Runnable step) {
         cluster.transport("released").eventLoop().execute(step);
         cluster.time.runUntilIdle();
@@ -559,10 +558,6 @@ class ChangingAttachmentsTest {
 
     private static boolean isOn(InetSocketAddress address, Serf node) {
         return address.getAddress().equals(at(node).getAddress());
-    }
-
-    private static Bytes ascii(String text) {
-        return Bytes.of(text.getBytes(StandardCharsets.US_ASCII));
     }
 
     private static String text(int seed, int length) {

@@ -1,5 +1,7 @@
 package io.gossip.serf;
 
+import static io.gossip.serf.Vectors.ascii;
+import static io.gossip.serf.Vectors.hex;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
@@ -8,9 +10,7 @@ import io.gossip.serf.internal.Attachment;
 import io.gossip.serf.internal.Page;
 import io.gossip.wire.Bytes;
 import io.gossip.wire.WireException;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.stream.Collectors;
@@ -118,13 +118,5 @@ class PageDeltasTest {
         return random.ints(length, 'a', 'a' + letters)
                 .collect(StringBuilder::new, StringBuilder::appendCodePoint, StringBuilder::append)
                 .toString();
-    }
-
-    private static Bytes ascii(String text) {
-        return Bytes.of(text.getBytes(StandardCharsets.US_ASCII));
-    }
-
-    private static Bytes hex(String digits) {
-        return Bytes.of(HexFormat.of().parseHex(digits));
     }
 }

@@ -79,32 +79,23 @@ final class VirtualCluster {
     /** A member that announces the versions of a Go agent, so that all events are gossiped. Returns the messages that it receives. */
     List<Bytes> startLikeGo(String name, int number, int seedNumber) {
         List<Bytes> received = new ArrayList<>();
-        NodeDelegate recorder = new NodeDelegate() {
-            @Override
-            public void messageReceived(Bytes message) {
-                received.add(message);
-            }
-        };
-        MemberlistConfig config = MemberlistConfig.lan(name)
-                .delegateVersions(new DelegateVersions(2, 5, 5))
-                .seeds(List.of("10.0.0." + seedNumber))
-                .build();
-        Environment environment = environment(name, "10.0.0." + number);
-        environment
-                .loop()
-                .execute(
-                        new MemberlistNode(
-                                config,
-                                environment,
-                                CompositeDelegate.none().withNode(recorder),
-                                MemberlistMetrics.NONE)::start);
-        time.runUntilIdle();
+        startWithoutSerf(name, number, seedNumber, 5, () -> Bytes.EMPTY, received::add);
         return received;
     }
 
     /** A member that announces the versions of the release, which reads batches but passes no attachments on. */
     MemberlistNode startLikeReleased(
             String name, int number, int seedNumber, Supplier<Bytes> tags, Consumer<Bytes> received) {
+        return startWithoutSerf(name, number, seedNumber, 13, tags, received);
+    }
+
+    private MemberlistNode startWithoutSerf(
+            String name,
+            int number,
+            int seedNumber,
+            int highestProtocol,
+            Supplier<Bytes> tags,
+            Consumer<Bytes> received) {
         NodeDelegate delegate = new NodeDelegate() {
             @Override
             public Bytes meta() {
@@ -117,7 +108,7 @@ final class VirtualCluster {
             }
         };
         MemberlistConfig config = MemberlistConfig.lan(name)
-                .delegateVersions(new DelegateVersions(2, 13, 5))
+                .delegateVersions(new DelegateVersions(2, highestProtocol, 5))
                 .seeds(List.of("10.0.0." + seedNumber))
                 .build();
         Environment environment = environment(name, "10.0.0." + number);

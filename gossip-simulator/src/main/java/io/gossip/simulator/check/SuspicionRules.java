@@ -9,9 +9,9 @@ import io.gossip.wire.Message;
 import io.gossip.wire.Message.Dead;
 import io.gossip.wire.Message.Suspect;
 import io.gossip.wire.NodeState;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -33,12 +33,14 @@ final class SuspicionRules extends Rules {
     /** When a suspicion began, the size of the cluster at that time, and how late the process had been in all until then. */
     private record Begin(long atNanos, int fewestNodes, int mostNodes, long lateNanos) {}
 
+    private record Objection(String member, Safety rule, String seen) {}
+
     private final Map<String, Begin> begins = new HashMap<>();
     private final Map<String, Set<String>> accusers = new HashMap<>();
     private final Lateness lateness = new Lateness(witness, Lateness::working);
 
     /** Violations by the changes of this step. A member may end at once if its name goes to a successor, which S20 checks. */
-    private final Map<String, Runnable> objections = new LinkedHashMap<>();
+    private final List<Objection> objections = new ArrayList<>();
 
     SuspicionRules(Witness witness, Checker checker) {
         super(witness, checker);
@@ -131,23 +133,19 @@ final class SuspicionRules extends Rules {
     }
 
     private void objectTo(Change change, Safety rule, String why) {
-        String seen = "it sees " + change + why;
-        objections.merge(change.after().name(), () -> violated(rule, seen), (first, second) -> () -> {
-            first.run();
-            second.run();
-        });
+        objections.add(new Objection(change.after().name(), rule, "it sees " + change + why));
     }
 
     @Override
     void stepped(Step step) {
-        if (!objections.isEmpty()) {
-            step.changes().stream()
-                    .filter(Change::isTakeOver)
-                    .forEach(change -> objections.remove(change.after().name()));
-            List<Runnable> remaining = List.copyOf(objections.values());
-            objections.clear();
-            remaining.forEach(Runnable::run);
+        for (Objection objection : objections) {
+            if (step.changes().stream()
+                    .noneMatch(change ->
+                            change.isTakeOver() && change.after().name().equals(objection.member))) {
+                violated(objection.rule, objection.seen);
+            }
         }
+        objections.clear();
         if (step.after().suspicions().isEmpty()) {
             begins.clear();
             accusers.clear();
