@@ -118,7 +118,7 @@ public final class VirtualEventLoop implements EventLoop {
     }
 
     /**
-     * Whether the event loop is paused or suspended.
+     * Whether the event loop is paused or suspended. May change in any release.
      *
      * @return false after the last pause has ended
      */
@@ -128,7 +128,7 @@ public final class VirtualEventLoop implements EventLoop {
 
     /**
      * Pauses the event loop and stops the clock of its timers, as when Linux is suspended. No timer is overdue afterwards, so only the time
-     * of day shows the pause. Suspensions may overlap.
+     * of day shows the pause. Suspensions may overlap. May change in any release.
      */
     public void suspend() {
         clockThenNanos = nanoTime();
@@ -138,7 +138,7 @@ public final class VirtualEventLoop implements EventLoop {
         pause();
     }
 
-    /** Ends one suspension. */
+    /** Ends one suspension. May change in any release. */
     public void wake() {
         if (clockStops == 0) {
             return;
@@ -151,7 +151,7 @@ public final class VirtualEventLoop implements EventLoop {
     }
 
     /**
-     * Changes the time of day. Timers are not affected.
+     * Changes the time of day. Timers are not affected. May change in any release.
      *
      * @param by negative to set it back
      */

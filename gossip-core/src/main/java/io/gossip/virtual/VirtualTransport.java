@@ -76,13 +76,13 @@ public final class VirtualTransport implements Transport {
         return connections.size();
     }
 
-    /** Resets all open streams at once, as when a proxy in front of the node restarts. Both ends are notified. */
+    /** Resets all open streams at once, as when a proxy in front of the node restarts. Both ends are notified. May change in any release. */
     public void breakStreams() {
         List.copyOf(connections).forEach(VirtualConnection::abort);
     }
 
     /**
-     * Sets how long the event loop is busy with each stream that it opens or accepts, as with a TLS handshake.
+     * Sets how long the event loop is busy with each stream that it opens or accepts, as with a TLS handshake. May change in any release.
      *
      * @param nanos nanoseconds, zero or more; initially zero
      */
@@ -91,7 +91,7 @@ public final class VirtualTransport implements Transport {
     }
 
     /**
-     * How long the event loop is busy with each stream that it opens or accepts.
+     * How long the event loop is busy with each stream that it opens or accepts. May change in any release.
      *
      * @return nanoseconds, zero or more
      */

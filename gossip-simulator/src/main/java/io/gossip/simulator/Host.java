@@ -153,7 +153,7 @@ public final class Host {
     }
 
     /**
-     * Exchanges the addresses of two machines for their next processes, as when addresses come from a pool.
+     * Exchanges the addresses of two machines for their next processes, as when addresses come from a pool. May change in any release.
      *
      * @param other the other machine
      * @throws IllegalStateException if a process is running on one of them

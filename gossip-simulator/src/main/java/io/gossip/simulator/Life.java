@@ -284,7 +284,7 @@ public final class Life {
         return node;
     }
 
-    /** {@return the application that owns the node, if this simulation has pods; there is no {@link #node()} then} */
+    /** {@return the application that owns the node, if this simulation has pods; there is no {@link #node()} then} May change in any release. */
     @Internal
     public Optional<Pod> pod() {
         return Optional.ofNullable(pod);

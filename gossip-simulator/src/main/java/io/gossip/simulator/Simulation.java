@@ -158,7 +158,7 @@ public final class Simulation {
 
     /**
      * Makes pods of all processes, which find each other through one host name. Call this before the first start, and instead of
-     * {@link #withSerf}.
+     * {@link #withSerf}. May change in any release.
      *
      * @return what they offer
      */

@@ -21,6 +21,8 @@ import org.jspecify.annotations.Nullable;
  * pause to its end, every pod offers each instance that serves, avoids none of them, and offers no other. What is part of normal operation
  * does not end a pause; instances that have come or gone within {@link #FRESHNESS} are left out instead. A pod that has lost most
  * members at once keeps the last instances of their services, as {@link io.gossip.discovery.Catalog} says.
+ *
+ * <p>Public for the chaos runs. May change in any release.
  */
 public final class CatalogRules implements SimulationListener {
 
