@@ -45,7 +45,7 @@ final class Absence {
 
     private long pingedAt;
 
-    /** When the last exchange after an absence ended, or this node was last alone. */
+    /** When the last exchange after an absence ended. */
     private long informedAt;
 
     private boolean away;

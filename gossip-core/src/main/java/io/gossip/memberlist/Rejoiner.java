@@ -66,7 +66,10 @@ final class Rejoiner implements MemberTable.Listener {
     /** A node that is alone tries this many lost members at once. */
     private static final int LOST_AT_ONCE = 3;
 
-    /** With this many, a round in which no node of a large cluster searches is a matter of one in 3,000. */
+    /** A node that was away asks this many addresses of each seed. */
+    private static final int ADDRESSES_AFTER_ABSENCE = 3;
+
+    /** With this many, no node of a large cluster searches in about one round of 3,000. */
     private static final int SEARCHERS = 8;
 
     /** A node hurries for this many maximum delays: five minutes by default. */
@@ -275,7 +278,9 @@ final class Rejoiner implements MemberTable.Listener {
     void askSeedsAnyway() {
         for (SeedAddress seed : seeds) {
             AtomicInteger asked = new AtomicInteger();
-            attemptSeed(seed, address -> !started || own.test(address) || asked.incrementAndGet() > LOST_AT_ONCE);
+            attemptSeed(
+                    seed,
+                    address -> !started || own.test(address) || asked.incrementAndGet() > ADDRESSES_AFTER_ABSENCE);
         }
     }
 

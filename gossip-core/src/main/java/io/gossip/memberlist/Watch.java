@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  *   <li>is refused,
  *   <li>has not connected after a short wait, since Windows reports a refusal only after 2 s, or
  *   <li>is closed, as by a proxy in front of a dead process. A live member that has no room for the connection
- *       closes it too, and may have lost the ping in the same rush. So it is pinged again, and the wait begins anew.
+ *       closes it too, and may have lost the ping in the same rush. So it is pinged again, and the wait starts again.
  *       A proxy closes promptly and a busy member late, so the wait grows with that delay.
  * </ul>
  *

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Whom this node asks for the attachments of a member (serf protocol reference, section 3.13). Only used on the event loop.
  *
- * <p>The members that pass attachments on form a ring. Read from the owner onwards, it is a tree, level by level. Nobody builds or repairs
+ * <p>The members that pass attachments on form a ring. Read from the owner onwards, it is a tree, level by level. No member builds or repairs
  * it. Members that disagree on who is alive still agree on the order, so a parent is closer to the owner than its child, and no request goes
  * in a circle.
  */

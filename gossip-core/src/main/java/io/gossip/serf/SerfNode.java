@@ -339,7 +339,7 @@ public final class SerfNode {
         return outgoingQueries;
     }
 
-    /** Sets who handles the messages about attachments. Without one, they are ignored. */
+    /** Sets the receiver of the messages about attachments. Without one, they are ignored. */
     void passAttachmentsTo(VersionMessage.Receiver receiver) {
         delegate.passAttachmentsTo(receiver);
     }

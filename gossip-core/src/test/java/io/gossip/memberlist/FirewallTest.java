@@ -55,7 +55,7 @@ class FirewallTest {
     }
 
     @Test
-    void aCallerWhoseConnectionsAreRefusedAccusesNobodyThatAnswersPackets() {
+    void aCallerWhoseConnectionsAreRefusedAccusesNoMemberThatAnswersPackets() {
         TestNode caller = nodes.get(NODES - 1);
         cluster.net.add(new LinkRule() {
             @Override

@@ -259,7 +259,7 @@ class ProbeTest {
         }
 
         @Test
-        void tellsNobodyIfAHelperReachesTheTarget() {
+        void tellsNoMemberIfAHelperReachesTheTarget() {
             c.answersPings().answersHelpRequestsWithAck();
             refuse();
             rig.advanceMillis(5000);

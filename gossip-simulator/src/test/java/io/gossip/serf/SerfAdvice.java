@@ -104,7 +104,7 @@ public final class SerfAdvice {
 
     /** L19: reads the instances of an agent from the first list that had any. */
     public static final class Outdated {
-        /** Each mutant loads this class anew. */
+        /** Each mutant loads this class again. */
         public static final AtomicReference<Object> FIRST = new AtomicReference<>();
 
         @Advice.OnMethodExit

@@ -29,10 +29,10 @@ final class Departures implements SimulationListener {
     private final Pods pods;
     private final Map<Life, Caller> callers = new LinkedHashMap<>();
 
-    /** Who has offered which instance. */
+    /** The instances that each caller has offered. */
     private final Set<Seen> known = new HashSet<>();
 
-    /** Who has dropped which instance because it left. */
+    /** The instances that each caller has dropped because they left. */
     private final Set<Seen> seenLeaving = new HashSet<>();
 
     /** The instances whose departure has reached another member. */

@@ -156,7 +156,7 @@ public final class Pod {
      */
     public void leave(Runnable done) {
         own.withdraw();
-        // The processes behind an agent have not left; nobody announces them any more.
+        // The processes behind an agent have not left; no member announces them any more.
         registered.keySet().forEach(Instance::end);
         after(started.thenCompose(Serf::leave), () -> {
             own.left();
