@@ -1,5 +1,6 @@
 package io.gossip.memberlist;
 
+import io.gossip.internal.Capability;
 import io.gossip.runtime.EventLoop;
 import io.gossip.wire.Bytes;
 import io.gossip.wire.Message.PushPull;
@@ -122,7 +123,7 @@ final class Chains implements Downloads.User {
         List<MemberEntry> members = table.select(
                 1,
                 entry -> entry.state() == NodeState.ALIVE
-                        && Proofs.readsFingerprints(entry.versions)
+                        && entry.versions.has(Capability.FINGERPRINTS)
                         && !entry.name.equals(config.name()));
         return members.isEmpty() ? null : members.get(0).address.socketAddress();
     }

@@ -6,7 +6,6 @@ import io.gossip.runtime.Timer;
 import io.gossip.transport.Connection;
 import io.gossip.transport.ConnectionHandler;
 import io.gossip.wire.Bytes;
-import io.gossip.wire.Versions;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
@@ -31,9 +30,6 @@ final class HeldStreams {
     /** The payload of the ack on a stream that is held. */
     static final Bytes HELD = Bytes.of(new byte[] {1});
 
-    /** Added to {@link Versions#protocolMax()}, like the flags for TLS and QUIC. */
-    private static final int VERSION_FLAG = 64;
-
     private final EventLoop loop;
     private final BadInput badInput;
     private int streams;
@@ -41,21 +37,6 @@ final class HeldStreams {
     HeldStreams(EventLoop loop, BadInput badInput) {
         this.loop = loop;
         this.badInput = badInput;
-    }
-
-    /** The versions of a node that may be asked to hold a stream. */
-    static Versions announcedIn(Versions versions) {
-        return new Versions(
-                versions.protocolMin(),
-                versions.protocolMax() | VERSION_FLAG,
-                versions.protocolCurrent(),
-                versions.delegateMin(),
-                versions.delegateMax(),
-                versions.delegateCurrent());
-    }
-
-    static boolean areAnnouncedIn(Versions versions) {
-        return (versions.protocolMax() & VERSION_FLAG) != 0;
     }
 
     /** Returns the handler of the stream from now on, or null if there is no room or its transport cannot hold it. */

@@ -1,8 +1,8 @@
 package io.gossip.memberlist;
 
+import io.gossip.internal.Capability;
 import io.gossip.wire.Message.Ping;
 import io.gossip.wire.NodeState;
-import io.gossip.wire.Versions;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
@@ -10,9 +10,6 @@ import java.util.function.Supplier;
 
 /** The members with certificates, as {@link PacketKeys} needs to know them. */
 final class KeyHolders implements PacketKeys.Cluster {
-
-    /** Added to {@link Versions#protocolMax()} by nodes that read detailed greetings and replace exposed keys. */
-    private static final int VERSION_FLAG = 8;
 
     /** If there are no regular exchanges of state, streams are opened for other reasons. */
     private static final long LEAST_EXCHANGE_NANOS = Duration.ofSeconds(10).toNanos();
@@ -29,20 +26,8 @@ final class KeyHolders implements PacketKeys.Cluster {
         this.streams = streams;
     }
 
-    /** The versions of a node with a certificate. */
-    static Versions announcedIn(Versions versions) {
-        return new Versions(
-                        versions.protocolMin(),
-                        versions.protocolMax() | VERSION_FLAG,
-                        versions.protocolCurrent(),
-                        versions.delegateMin(),
-                        versions.delegateMax(),
-                        versions.delegateCurrent())
-                .withTls();
-    }
-
     static boolean readsDetails(MemberEntry member) {
-        return member.versions.readsTls() && (member.versions.protocolMax() & VERSION_FLAG) != 0;
+        return member.versions.readsTls() && member.versions.has(Capability.KEY_DETAILS);
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.gossip.memberlist;
 
+import io.gossip.internal.Capability;
 import io.gossip.runtime.EventLoop;
 import io.gossip.runtime.LogLimiter;
 import io.gossip.runtime.Printable;
@@ -150,7 +151,7 @@ final class Membership {
 
     /** Adds to this node's announcements that callers may ask it to hold a stream. */
     void offerHeldStreams() {
-        ownVersions = HeldStreams.announcedIn(ownVersions);
+        ownVersions = ownVersions.with(Capability.HELD_STREAMS);
     }
 
     /** Whether this node monitors the others without announcing itself. */

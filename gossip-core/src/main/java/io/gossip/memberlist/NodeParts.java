@@ -1,5 +1,6 @@
 package io.gossip.memberlist;
 
+import io.gossip.internal.Capability;
 import io.gossip.runtime.ConfigurationException;
 import io.gossip.runtime.EventLoop;
 import io.gossip.runtime.LogLimiter;
@@ -280,7 +281,7 @@ final class NodeParts implements Transport.Handler {
     }
 
     private static Versions announcedVersions(Versions configured, Transport transport) {
-        Versions versions = transport.hasCertificate() ? KeyHolders.announcedIn(configured) : configured;
+        Versions versions = transport.hasCertificate() ? configured.withTls().with(Capability.KEY_DETAILS) : configured;
         return transport.hasQuic() ? versions.withQuic() : versions;
     }
 

@@ -1,5 +1,7 @@
 package io.gossip.memberlist;
 
+import static io.gossip.internal.Capability.FINGERPRINTS;
+
 import io.gossip.internal.ChainedProofs;
 import io.gossip.runtime.Printable;
 import io.gossip.wire.Bytes;
@@ -35,9 +37,6 @@ final class Proofs {
 
     /** How many announcements may wait for their chains. Further ones are dropped, and return with a push/pull. */
     static final int MAX_WAITING = 10_000;
-
-    /** Added to {@link Versions#protocolMax()}, like the flags for TLS and QUIC. */
-    private static final int VERSION_FLAG = 128;
 
     private final MemberlistConfig config;
     private final Identities identities;
@@ -88,20 +87,9 @@ final class Proofs {
         }
     }
 
-    /** Whether a node reads short proofs, and answers requests for chains. */
-    static boolean readsFingerprints(Versions versions) {
-        return (versions.protocolMax() & VERSION_FLAG) != 0;
-    }
-
     /** The versions with which this node says what it reads. */
     Versions announcedIn(Versions versions) {
-        return new Versions(
-                versions.protocolMin(),
-                versions.protocolMax() | (chained == null ? 0 : VERSION_FLAG),
-                versions.protocolCurrent(),
-                versions.delegateMin(),
-                versions.delegateMax(),
-                versions.delegateCurrent());
+        return chained == null ? versions : versions.with(FINGERPRINTS);
     }
 
     /** Whether announcements without a valid proof are ignored. */
@@ -154,7 +142,7 @@ final class Proofs {
             entry.proof = proof.shortForm();
             chains.keep(proof.fingerprint(), chain);
         }
-        mixed |= !readsFingerprints(entry.versions);
+        mixed |= !entry.versions.has(FINGERPRINTS);
         if (entry.name.equals(config.name())) {
             table.entries().stream().filter(this::checksLongForm).findFirst().ifPresent(this::warnIfUnreadable);
         } else if (checksLongForm(entry)) {
@@ -163,7 +151,7 @@ final class Proofs {
     }
 
     private boolean checksLongForm(MemberEntry entry) {
-        return !entry.isGone() && !entry.proof.isEmpty() && !readsFingerprints(entry.versions);
+        return !entry.isGone() && !entry.proof.isEmpty() && !entry.versions.has(FINGERPRINTS);
     }
 
     private void warnIfUnreadable(MemberEntry reader) {
@@ -301,7 +289,7 @@ final class Proofs {
     }
 
     private static boolean needsLongForm(NodeState state, Versions versions) {
-        return state != NodeState.LEFT && !readsFingerprints(versions);
+        return state != NodeState.LEFT && !versions.has(FINGERPRINTS);
     }
 
     private @Nullable InetSocketAddress userOf(Bytes fingerprint, PushPull state) {
@@ -328,7 +316,7 @@ final class Proofs {
         if (source != null && readsFingerprints(source, true)) {
             sources.add(source);
         }
-        if (readsFingerprints(message.versions())) {
+        if (message.versions().has(FINGERPRINTS)) {
             sources.add(message.address().socketAddress());
         }
         sources.removeIf(address -> !config.admission().allows(address.getAddress()));
@@ -339,7 +327,7 @@ final class Proofs {
     /** Whether the member at an address reads fingerprints. */
     boolean readsFingerprints(InetSocketAddress address, boolean ifUnknown) {
         MemberEntry member = chained == null ? null : table.memberAt(address);
-        return member == null ? ifUnknown : readsFingerprints(member.versions);
+        return member == null ? ifUnknown : member.versions.has(FINGERPRINTS);
     }
 
     /** Whether an announcement cannot be checked before its chain has arrived. */

@@ -1,5 +1,6 @@
 package io.gossip.memberlist;
 
+import io.gossip.internal.Capability;
 import io.gossip.internal.ProcessWatch;
 import io.gossip.runtime.EventLoop;
 import io.gossip.runtime.Timer;
@@ -145,7 +146,7 @@ final class Watches implements ProcessWatch {
     private boolean canBeWatched(MemberEntry member) {
         return !member.isGone()
                 && !member.name.equals(node.config().name())
-                && HeldStreams.areAnnouncedIn(member.versions);
+                && member.versions.has(Capability.HELD_STREAMS);
     }
 
     private void forget(Called called) {

@@ -5,7 +5,6 @@ import io.gossip.wire.FieldNames;
 import io.gossip.wire.MsgpackReader;
 import io.gossip.wire.MsgpackWriter;
 import io.gossip.wire.StructFields;
-import io.gossip.wire.Versions;
 import io.gossip.wire.WireException;
 import io.gossip.wire.WireOutput;
 import java.util.ArrayList;
@@ -22,25 +21,12 @@ record Batch(String from, long number, List<Bytes> messages) implements SerfMess
 
     static final int TYPE = 64;
 
-    /** Nodes that read batches add this to the highest Serf protocol that they announce. */
-    static final int VERSION_FLAG = 8;
-
     private static final int FROM = 0;
     private static final int MESSAGES = 1;
     private static final FieldNames FIELDS = FieldNames.inDeclarationOrder("From", "Messages", "Number");
 
     public Batch {
         messages = List.copyOf(messages);
-    }
-
-    /** Whether a member reads batches, and answers the queries that only nodes of this engine know. */
-    static boolean isReadBy(MemberRow member) {
-        return isReadWith(member.node().versions());
-    }
-
-    /** Whether a member that announces these versions reads batches. */
-    static boolean isReadWith(Versions versions) {
-        return (versions.delegateMax() & VERSION_FLAG) != 0;
     }
 
     /** Bytes of an encoded batch beyond its messages. */

@@ -1,5 +1,6 @@
 package io.gossip.serf;
 
+import io.gossip.internal.Capability;
 import io.gossip.memberlist.MemberlistNode;
 import io.gossip.runtime.EventLoop;
 import io.gossip.runtime.LogLimiter;
@@ -92,7 +93,7 @@ final class DirectBroadcasts {
         this.members = members;
         this.intervalNanos = config.memberlist().gossip().interval().toNanos();
         this.longestLead = (long) config.eventBuffer() * UserEvents.LONGER / 4;
-        this.agents = members.select(row -> members.isPresentOther(row) && !Batch.isReadBy(row), new LinkedHashSet<>());
+        this.agents = members.select(row -> members.isPresentOther(row) && !row.readsBatches(), new LinkedHashSet<>());
         this.slices = new Slices(loop);
         this.busy = busy;
         this.onRoom = onRoom;
@@ -104,7 +105,7 @@ final class DirectBroadcasts {
     /** Must be called once, before the node starts. */
     void attach(MemberlistNode node) {
         memberlist = node;
-        node.directNewsReach(Batch::isReadWith);
+        node.directNewsReach(versions -> versions.has(Capability.BATCHES));
     }
 
     /** Whether some members confirm nothing, so that events need gossip. */
@@ -321,7 +322,7 @@ final class DirectBroadcasts {
     /** The other members that read batches. */
     List<MemberRow> readers() {
         return members.rows().stream()
-                .filter(row -> members.isPresentOther(row) && Batch.isReadBy(row))
+                .filter(row -> members.isPresentOther(row) && row.readsBatches())
                 .toList();
     }
 

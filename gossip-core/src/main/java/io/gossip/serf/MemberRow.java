@@ -1,5 +1,6 @@
 package io.gossip.serf;
 
+import io.gossip.internal.Capability;
 import io.gossip.memberlist.Node;
 import io.gossip.runtime.EventLoop;
 import java.time.Duration;
@@ -83,6 +84,10 @@ final class MemberRow {
 
     Map<String, String> tags() {
         return tags;
+    }
+
+    boolean readsBatches() {
+        return node.versions().has(Capability.BATCHES);
     }
 
     boolean isGone() {

@@ -95,7 +95,7 @@ final class OwnNews {
 
     /** Tells a new member that this node leaves, which the state that it got from its seed does not say. */
     void joined(MemberRow row) {
-        if (!farewell.isEmpty() && members.isPresentOther(row) && Batch.isReadBy(row)) {
+        if (!farewell.isEmpty() && members.isPresentOther(row) && row.readsBatches()) {
             unconfirmed.add(row.name);
             direct.send(List.of(row), farewell);
         }

@@ -1,5 +1,6 @@
 package io.gossip.serf;
 
+import io.gossip.internal.Capability;
 import io.gossip.runtime.NamedList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -50,7 +51,7 @@ final class RelayTree {
         return member != null
                 && member.status() == MemberStatus.ALIVE
                 && !member.suspected()
-                && VersionMessage.isReadBy(member);
+                && member.versions().has(Capability.VERSION_MESSAGES);
     }
 
     String self() {

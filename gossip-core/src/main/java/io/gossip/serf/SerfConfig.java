@@ -6,6 +6,7 @@ import static io.gossip.runtime.Settings.between;
 import static io.gossip.runtime.Settings.notNegative;
 import static io.gossip.runtime.Settings.positive;
 
+import io.gossip.internal.Capability;
 import io.gossip.keyring.LocalKeys;
 import io.gossip.memberlist.DelegateVersions;
 import io.gossip.memberlist.MemberlistConfig;
@@ -29,7 +30,7 @@ public final class SerfConfig {
 
     /** Serf protocol versions: accepts 2 to 5, uses 5. */
     static final DelegateVersions PROTOCOL =
-            new DelegateVersions(2, 5 + Batch.VERSION_FLAG + VersionMessage.VERSION_FLAG, 5);
+            new DelegateVersions(2, 5 + Capability.BATCHES.delegateBit + Capability.VERSION_MESSAGES.delegateBit, 5);
 
     private static final int MAX_RING = 1 << 20;
 

@@ -27,9 +27,6 @@ record VersionMessage(int type, String from, Version.Id version, Bytes base, Lis
     static final int REQUEST = 66;
     static final int ANSWER = 67;
 
-    /** Nodes that read these messages add this to the highest Serf protocol that they announce. */
-    static final int VERSION_FLAG = 16;
-
     private static final int BASE = 0;
     private static final int FROM = 1;
     private static final int OWNER = 2;
@@ -46,10 +43,6 @@ record VersionMessage(int type, String from, Version.Id version, Bytes base, Lis
 
     public VersionMessage {
         pages = List.copyOf(pages);
-    }
-
-    static boolean isReadBy(Member member) {
-        return (member.versions().delegateMax() & VERSION_FLAG) != 0;
     }
 
     @Override

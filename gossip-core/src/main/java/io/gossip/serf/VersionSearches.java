@@ -1,5 +1,6 @@
 package io.gossip.serf;
 
+import io.gossip.internal.Capability;
 import io.gossip.memberlist.MemberlistNode;
 import io.gossip.memberlist.internal.Pages;
 import io.gossip.runtime.EventLoop;
@@ -134,7 +135,7 @@ final class VersionSearches {
     }
 
     private void ask(Search search, Member member) {
-        if (VersionMessage.isReadBy(member)) {
+        if (member.versions().has(Capability.VERSION_MESSAGES)) {
             Bytes base = store.baseFor(search.id);
             send(member, new VersionMessage(VersionMessage.REQUEST, tree.self(), search.id, base, List.of()));
         } else { // an owner of an earlier release

@@ -170,7 +170,7 @@ final class Views {
     private List<MemberRow> some(int most) {
         List<MemberRow> all = new ArrayList<>();
         for (MemberRow row : members.rows()) {
-            if (members.isPresentOther(row) && Batch.isReadBy(row)) {
+            if (members.isPresentOther(row) && row.readsBatches()) {
                 all.add(row);
             }
         }

@@ -1,5 +1,8 @@
 package io.gossip.wire;
 
+import io.gossip.internal.Capability;
+import io.gossip.internal.Internal;
+
 /**
  * The six version numbers that a node announces (protocol reference, section 2.2).
  *
@@ -25,19 +28,13 @@ public record Versions(
     /** Nodes with at least this {@link #protocolMax()} support the CRC wrapper. */
     public static final int CRC = 5;
 
-    /** Added to {@link #protocolMax()} by nodes that accept streams with TLS. No protocol has so high a number. */
-    private static final int TLS_FLAG = 16;
-
-    /** Added to {@link #protocolMax()} by nodes that accept QUIC connections. */
-    private static final int QUIC_FLAG = 32;
-
     /**
      * Whether the node accepts streams with TLS. Go nodes relay this along with the version numbers.
      *
      * @return true if it has a certificate
      */
     public boolean readsTls() {
-        return (protocolMax & TLS_FLAG) != 0;
+        return has(Capability.TLS);
     }
 
     /**
@@ -46,7 +43,7 @@ public record Versions(
      * @return a copy
      */
     public Versions withTls() {
-        return with(TLS_FLAG);
+        return with(Capability.TLS);
     }
 
     /**
@@ -55,7 +52,7 @@ public record Versions(
      * @return true if it has QUIC turned on
      */
     public boolean readsQuic() {
-        return (protocolMax & QUIC_FLAG) != 0;
+        return has(Capability.QUIC);
     }
 
     /**
@@ -64,12 +61,31 @@ public record Versions(
      * @return a copy
      */
     public Versions withQuic() {
-        return with(QUIC_FLAG);
+        return with(Capability.QUIC);
     }
 
-    private Versions with(int flag) {
-        return new Versions(
-                protocolMin, protocolMax | flag, protocolCurrent, delegateMin, delegateMax, delegateCurrent);
+    /**
+     * Whether the node announces a capability. Not for applications: it may change in any release.
+     *
+     * @param capability the capability
+     * @return false for Go nodes
+     */
+    @Internal
+    public boolean has(Capability capability) {
+        return (protocolMax & capability.protocolBit) != 0 || (delegateMax & capability.delegateBit) != 0;
+    }
+
+    /**
+     * The versions of a node that also has a capability. Not for applications: it may change in any release.
+     *
+     * @param capability the capability
+     * @return a copy
+     */
+    @Internal
+    public Versions with(Capability capability) {
+        int protocol = protocolMax | capability.protocolBit;
+        int delegate = delegateMax | capability.delegateBit;
+        return new Versions(protocolMin, protocol, protocolCurrent, delegateMin, delegate, delegateCurrent);
     }
 
     /**

@@ -5,6 +5,7 @@ import static java.time.Duration.ofMinutes;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gossip.internal.Capability;
 import io.gossip.internal.ProcessWatch;
 import io.gossip.runtime.Subscription;
 import io.gossip.testing.Allocation;
@@ -539,7 +540,7 @@ class WatchTest {
         int requests;
 
         Quiet(BiConsumer<Connection, ByteBuffer> onRequest) {
-            this(HeldStreams.announcedIn(Say.VERSIONS), onRequest);
+            this(Say.VERSIONS.with(Capability.HELD_STREAMS), onRequest);
         }
 
         Quiet(Versions announced, BiConsumer<Connection, ByteBuffer> onRequest) {
