@@ -45,9 +45,6 @@ final class AntiEntropy implements MemberTable.Listener {
 
     private static final Logger log = LoggerFactory.getLogger(AntiEntropy.class);
 
-    /** Above this number of nodes the interval grows, which keeps the load per node roughly constant. */
-    private static final int SCALE_FROM = 32;
-
     /** A first state of up to this many nodes is gossiped in any case, because that costs little. */
     private static final int FEW_NODES = 32;
 
@@ -118,33 +115,19 @@ final class AntiEntropy implements MemberTable.Listener {
         if (!config.streams().pushPullInterval().isZero()) {
             started = true;
             newcomers = 0; // this node does not count
-            next = loop.schedule(offsetNanos + intervalNanos(table.size()), this::exchangeRegularly);
+            next = loop.schedule(
+                    offsetNanos + PushPullInterval.nanos(config.streams(), table.size()), this::exchangeRegularly);
         }
     }
 
     void stop() {
         started = false;
-        proofs.stop();
         if (next != null) {
             next.cancel();
         }
         if (early != null) {
             early.cancel();
         }
-    }
-
-    long intervalNanos(int nodes) {
-        return intervalNanos(config.streams(), nodes);
-    }
-
-    /** The time between two exchanges in a cluster of {@code nodes}: doubled above 32, tripled above 64, and so on. */
-    static long intervalNanos(StreamConfig config, int nodes) {
-        long interval = config.pushPullInterval().toNanos();
-        if (nodes <= SCALE_FROM) {
-            return interval;
-        }
-        int doublings = Integer.SIZE - Integer.numberOfLeadingZeros((nodes - 1) / SCALE_FROM);
-        return interval * (doublings + 1);
     }
 
     /**
@@ -170,11 +153,6 @@ final class AntiEntropy implements MemberTable.Listener {
                 keptBytes,
                 added -> absence.withKnownNodes(
                         known -> then.accept(stateOf(known, join, added, longProofs.getAsBoolean()))));
-    }
-
-    /** The answer to a push/pull that only asks for chains. */
-    PushPull chainsFor(PushPull request) {
-        return proofs.answer(request);
     }
 
     private PushPull stateOf(List<MemberEntry> known, boolean join, Bytes added, boolean longProofs) {
@@ -417,7 +395,7 @@ final class AntiEntropy implements MemberTable.Listener {
     }
 
     private void exchangeRegularly() {
-        next = loop.schedule(intervalNanos(table.size()), this::exchangeRegularly);
+        next = loop.schedule(PushPullInterval.nanos(config.streams(), table.size()), this::exchangeRegularly);
         membership.renewProof();
         exchangeWithRandomMember();
     }

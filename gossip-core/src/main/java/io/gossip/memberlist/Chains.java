@@ -3,7 +3,6 @@ package io.gossip.memberlist;
 import io.gossip.internal.Capability;
 import io.gossip.runtime.EventLoop;
 import io.gossip.wire.Bytes;
-import io.gossip.wire.Message.PushPull;
 import io.gossip.wire.NodeState;
 import java.net.InetSocketAddress;
 import java.time.Duration;
@@ -18,7 +17,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The chains of certificates that proofs refer to: keeps them, fetches missing ones, and hands them to other nodes
+ * The chains of certificates that proofs refer to: keeps them, and fetches missing ones
  * (protocol reference, section 12.6).
  *
  * <p>Having a chain says nothing about whether it is valid: {@link Identities} decides that for each announcement.
@@ -36,26 +35,17 @@ final class Chains implements Downloads.User {
     private final MemberTable table;
     private final Downloads downloads;
 
-    /** Requests for pages look like those for chains, so they are answered here. */
-    final PageExchange pages;
-
     /** By fingerprint, the oldest first. */
     private final Map<Bytes, Bytes> kept = new LinkedHashMap<>();
 
     private long ownNewAt;
 
-    Chains(
-            MemberlistConfig config,
-            EventLoop loop,
-            MemberTable table,
-            Supplier<StreamClient> streams,
-            BadInput badInput) {
+    Chains(MemberlistConfig config, EventLoop loop, MemberTable table, Supplier<StreamClient> streams) {
         this.config = config;
         this.loop = loop;
         this.table = table;
         this.ownNewAt = loop.nanoTime();
         this.downloads = new Downloads(config, loop, streams, this);
-        this.pages = new PageExchange(config, loop, table, streams, badInput);
     }
 
     /** The chain, or no bytes if it is not here. */
@@ -139,12 +129,6 @@ final class Chains implements Downloads.User {
         keep(fingerprint, chain);
     }
 
-    /** The answer to a request for chains or pages. */
-    PushPull answer(PushPull request) {
-        return Downloads.message(
-                Bytes.EMPTY, Downloads.list(request.wanted(), wanted -> kept.getOrDefault(wanted, pages.get(wanted))));
-    }
-
     /** Encodes those of the chains that are here, for a push/pull. */
     Bytes list(Bytes fingerprints) {
         return Downloads.list(fingerprints, this::get);
@@ -152,6 +136,5 @@ final class Chains implements Downloads.User {
 
     void stop() {
         downloads.stop();
-        pages.stop();
     }
 }

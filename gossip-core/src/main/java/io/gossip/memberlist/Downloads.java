@@ -211,7 +211,7 @@ final class Downloads {
             if (length == 0 || length > Math.min(in.remaining(), Pages.MAX_BYTES)) {
                 break;
             }
-            Bytes content = Proof.take(in, length);
+            Bytes content = take(in, length);
             Bytes fingerprint = Pages.fingerprintOf(content);
             fingerprints.add(fingerprint);
             user.arrived(fingerprint, content);
@@ -235,13 +235,20 @@ final class Downloads {
     static Bytes list(Bytes fingerprints, UnaryOperator<Bytes> kept) {
         WireOutput out = new WireOutput(0);
         for (ByteBuffer in = fingerprints.asBuffer(); in.remaining() >= Pages.FINGERPRINT_BYTES; ) {
-            Bytes content = kept.apply(Proof.take(in, Pages.FINGERPRINT_BYTES));
+            Bytes content = kept.apply(take(in, Pages.FINGERPRINT_BYTES));
             if (!content.isEmpty()) {
                 out.putShort(content.length());
                 out.put(content);
             }
         }
         return out.toBytes();
+    }
+
+    /** Consumes bytes that are known to be there. */
+    static Bytes take(ByteBuffer in, int length) {
+        Bytes taken = Bytes.of(in.slice(in.position(), length));
+        in.position(in.position() + length);
+        return taken;
     }
 
     static PushPull message(Bytes wanted, Bytes contents) {

@@ -163,8 +163,8 @@ final class FailureDetector {
      * a node that remembers it; otherwise it would take the leave for a failure.
      */
     private long forgetLeaversAfterNanos() {
-        long exchange = AntiEntropy.intervalNanos(
-                tools.config().streams(), tools.table().size());
+        long exchange =
+                PushPullInterval.nanos(tools.config().streams(), tools.table().size());
         return Math.max(reapAfterNanos, EXCHANGES * exchange);
     }
 

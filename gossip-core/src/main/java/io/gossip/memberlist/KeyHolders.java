@@ -55,7 +55,7 @@ final class KeyHolders implements PacketKeys.Cluster {
 
     @Override
     public long exchangeNanos() {
-        return Math.max(LEAST_EXCHANGE_NANOS, AntiEntropy.intervalNanos(config.streams(), table.size()));
+        return Math.max(LEAST_EXCHANGE_NANOS, PushPullInterval.nanos(config.streams(), table.size()));
     }
 
     /**

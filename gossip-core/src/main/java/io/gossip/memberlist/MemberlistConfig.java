@@ -63,6 +63,9 @@ public record MemberlistConfig(
         RejoinConfig rejoin,
         Set<Refinement> refinements) {
 
+    /** Greater than the decimal logarithm of any number of nodes. */
+    private static final int LARGEST_SCALE = 10;
+
     /** Lowest supported version of the memberlist protocol. */
     public static final int PROTOCOL_MIN = 1;
 
@@ -115,7 +118,7 @@ public record MemberlistConfig(
      * nanoseconds.
      */
     private static Duration longestProbeInterval(ProbeConfig probing, SuspicionConfig suspicion) {
-        int longestSuspicion = suspicion.multiplier() * suspicion.maxTimeoutMultiplier() * Suspicion.LARGEST_SCALE;
+        int longestSuspicion = suspicion.multiplier() * suspicion.maxTimeoutMultiplier() * LARGEST_SCALE;
         return Settings.LONGEST.dividedBy(Math.max(longestSuspicion, probing.awarenessMaxMultiplier()));
     }
 

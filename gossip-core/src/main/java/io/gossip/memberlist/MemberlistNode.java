@@ -38,12 +38,6 @@ public final class MemberlistNode {
     /** Maximum size of a node's metadata in bytes. */
     public static final int META_LIMIT = 512;
 
-    /**
-     * For a node of which only the address is known. Like memberlist, this node then sends only what every version
-     * understands.
-     */
-    static final Versions VERSIONS_UNKNOWN = new Versions(0, 0, 0, 0, 0, 0);
-
     /** Ignores all events. */
     public static final EventDelegate NOBODY = new EventDelegate() {};
 
@@ -405,7 +399,10 @@ public final class MemberlistNode {
             return refusal;
         }
         parts.sender.sendAlone(
-                List.of(new Message.User(payload)), to.socketAddress(), VERSIONS_UNKNOWN, PacketSender.NO_LISTENER);
+                List.of(new Message.User(payload)),
+                to.socketAddress(),
+                PacketSender.VERSIONS_UNKNOWN,
+                PacketSender.NO_LISTENER);
         return null;
     }
 
@@ -530,6 +527,8 @@ public final class MemberlistNode {
         parts.absence.stop();
         parts.rollCall.stop();
         parts.gossiper.stop();
+        parts.chains.stop();
+        parts.pages.stop();
         parts.antiEntropy.stop();
         if (parts.packetKeys != null) {
             parts.packetKeys.stop();

@@ -706,14 +706,9 @@ final class Membership {
         return self != null && self.address.socketAddress().equals(address.socketAddress());
     }
 
-    /** What a node of a push/pull has announced. */
-    static Alive announcement(PushPullNode node) {
-        return new Alive(node.incarnation(), node.name(), node.address(), node.meta(), node.versions(), node.proof());
-    }
-
     private Message statement(PushPullNode node) {
         return switch (node.state()) {
-            case ALIVE -> ports.complete(announcement(node));
+            case ALIVE -> ports.complete(Proofs.announcement(node));
             case LEFT -> new Dead(node.incarnation(), node.name(), node.name());
             case SUSPECT, DEAD -> new Suspect(node.incarnation(), node.name(), config.name());
         };

@@ -29,6 +29,7 @@ final class NodeParts implements Transport.Handler {
     final Application application;
     final OwnMeta ownMeta;
     final Proofs proofs;
+    final Chains chains;
     final PageExchange pages;
     final MemberTable table;
     final LocalHealth health;
@@ -90,14 +91,16 @@ final class NodeParts implements Transport.Handler {
         BroadcastQueue membershipNews = addBroadcastQueue();
         boolean certified = transport.hasCertificate();
         Plausibility plausibility = new Plausibility(config.admission(), table, badInput);
-        Chains chains = new Chains(config, loop, table, this::streamClient, badInput);
-        this.pages = chains.pages;
+        this.chains = new Chains(config, loop, table, this::streamClient);
+        this.pages = new PageExchange(config, loop, table, this::streamClient, badInput);
         this.proofs =
                 new Proofs(config, environment.identities(), codec, table, chains, sender, plausibility, warnings);
         this.ownMeta = new OwnMeta(config, address, application, sender, proofs);
         this.pendingAcks = new PendingAcks(environment.nonces());
         Shortcut shortcut = new Shortcut(config, loop, table, sender, this::keyIsNew);
-        this.rollCall = new RollCall(config, loop, table, pendingAcks, sender, this::streamClient, this::keyIsNew);
+        LogLimiter seldom = Probe.newLimiter(loop);
+        TcpFallback tcp = new TcpFallback(config.probing(), seldom);
+        this.rollCall = new RollCall(config, loop, table, pendingAcks, sender, this::streamClient, tcp, this::keyIsNew);
         this.hearsay = new Hearsay(config, loop, table, rollCall);
         this.absence = new Absence(config, loop, table, rollCall, membershipNews, this::exchange, this::askSeeds);
         this.membership = new Membership(
@@ -142,7 +145,8 @@ final class NodeParts implements Transport.Handler {
                 sender,
                 shortcut,
                 streamClient,
-                Probe.newLimiter(loop),
+                tcp,
+                seldom,
                 warnings,
                 metrics);
         this.failureDetector = new FailureDetector(probeTools, environment.random());
@@ -215,6 +219,7 @@ final class NodeParts implements Transport.Handler {
                 sources,
                 streams,
                 antiEntropy,
+                new ContentServer(chains::get, pages::get),
                 application,
                 badInput,
                 metrics);

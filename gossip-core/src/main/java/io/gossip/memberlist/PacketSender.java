@@ -33,6 +33,12 @@ final class PacketSender {
         public void failed(Throwable cause) {}
     };
 
+    /**
+     * For a node of which only the address is known. Like memberlist, this node then sends only what every version
+     * understands.
+     */
+    static final Versions VERSIONS_UNKNOWN = new Versions(0, 0, 0, 0, 0, 0);
+
     private static final int TYPE_BYTES = 1;
     private static final int BROADCAST_OVERHEAD =
             PacketFraming.CHECKSUM_OVERHEAD + Compound.OVERHEAD + Compound.PART_OVERHEAD;

@@ -73,6 +73,7 @@ final class Probe implements PendingAcks.Listener, Transport.SendListener {
             PacketSender sender,
             Shortcut shortcut,
             StreamClient streams,
+            TcpFallback tcp,
             LogLimiter limiter,
             Warnings warnings,
             MemberlistMetrics metrics) {}
@@ -266,7 +267,7 @@ final class Probe implements PendingAcks.Listener, Transport.SendListener {
     private void askOverTcp() {
         if (askedOverTcp
                 || target.versions.protocolMax() < Versions.TCP_PING
-                || !mayPingOverTcp(target.name, tools.config().probing(), tools.limiter())) {
+                || !tools.tcp().allows(target.name)) {
             return;
         }
         askedOverTcp = true;
@@ -319,22 +320,6 @@ final class Probe implements PendingAcks.Listener, Transport.SendListener {
 
     private Ping ping() {
         return new Ping(sequence, target.name, null, tools.config().name());
-    }
-
-    static boolean mayPingOverTcp(String name, ProbeConfig probing, LogLimiter limiter) {
-        if (!probing.tcpFallback()) {
-            return false;
-        }
-        try {
-            return probing.tcpFallbackFor().test(name);
-        } catch (Throwable e) {
-            limiter.log(
-                    "tcpFallbackFor",
-                    name,
-                    suppressed ->
-                            log.warn("tcpFallbackFor failed for '{}'; pinging it over TCP", Printable.of(name), e));
-            return true;
-        }
     }
 
     private void timeIsOver() {

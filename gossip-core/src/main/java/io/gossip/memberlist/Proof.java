@@ -28,13 +28,13 @@ record Proof(Bytes fingerprint, Bytes chain, Bytes signature) {
         ByteBuffer in = proof.asBuffer();
         if (proof.at(0) == SHORT_FORM) {
             in.get();
-            return new Proof(take(in, FINGERPRINT_BYTES), Bytes.EMPTY, Bytes.of(in));
+            return new Proof(Downloads.take(in, FINGERPRINT_BYTES), Bytes.EMPTY, Bytes.of(in));
         }
         int length = in.getShort() & 0xFFFF;
         if (length >= in.remaining()) {
             return null;
         }
-        Bytes shown = take(in, length);
+        Bytes shown = Downloads.take(in, length);
         int first = firstCertificateLength(shown);
         if (first == 0) {
             return null;
@@ -65,7 +65,7 @@ record Proof(Bytes fingerprint, Bytes chain, Bytes signature) {
         int first = firstCertificateLength(ofChain);
         return first == 0 || first == ofChain.length()
                 ? fullForm(ofChain)
-                : form(take(ofChain.asBuffer(), first), fingerprint);
+                : form(Downloads.take(ofChain.asBuffer(), first), fingerprint);
     }
 
     /** The form that {@link Identities} makes and checks. It may be too long for a message. */
@@ -81,13 +81,6 @@ record Proof(Bytes fingerprint, Bytes chain, Bytes signature) {
                 .put(suffix.asBuffer())
                 .put(signature.asBuffer())
                 .flip());
-    }
-
-    /** Consumes bytes that are known to be there. */
-    static Bytes take(ByteBuffer in, int length) {
-        Bytes taken = Bytes.of(in.slice(in.position(), length));
-        in.position(in.position() + length);
-        return taken;
     }
 
     /** A certificate is a DER sequence whose length takes one or two bytes. Returns 0 if there is none. */

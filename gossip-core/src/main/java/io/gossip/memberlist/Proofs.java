@@ -247,11 +247,6 @@ final class Proofs {
                 : chained.namesIn(chainOf(proof).toArray());
     }
 
-    /** The answer to a request for chains or pages. */
-    PushPull answer(PushPull request) {
-        return chains.answer(request);
-    }
-
     /** Fetches the chain of a gossiped announcement. Nodes that require no proofs do so as well, to pass it on. */
     void heard(Alive message, InetSocketAddress source) {
         if (chained != null && want(message, source)) {
@@ -277,10 +272,15 @@ final class Proofs {
         InetSocketAddress first = own.isEmpty() ? null : source == null ? userOf(own.get(0), theirs) : source;
         for (PushPullNode node : theirs.nodes()) {
             if (node.state() == NodeState.ALIVE) {
-                want(Membership.announcement(node), first);
+                want(announcement(node), first);
             }
         }
         chains.fetch();
+    }
+
+    /** What a node of a push/pull has announced. */
+    static Alive announcement(PushPullNode node) {
+        return new Alive(node.incarnation(), node.name(), node.address(), node.meta(), node.versions(), node.proof());
     }
 
     private boolean isSelfWithCurrentChain(PushPullNode node) {
@@ -356,10 +356,6 @@ final class Proofs {
             }
         }
         batch.arrived();
-    }
-
-    void stop() {
-        chains.stop();
     }
 
     private @Nullable Proof read(Bytes proof) {

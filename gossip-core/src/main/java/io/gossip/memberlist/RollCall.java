@@ -3,7 +3,6 @@ package io.gossip.memberlist;
 import io.gossip.memberlist.Inspection.OpenProbe;
 import io.gossip.memberlist.StreamClient.Pinged;
 import io.gossip.runtime.EventLoop;
-import io.gossip.runtime.LogLimiter;
 import io.gossip.runtime.Timer;
 import io.gossip.wire.Address;
 import io.gossip.wire.Message.Ack;
@@ -52,7 +51,7 @@ final class RollCall {
     private final PacketSender sender;
     private final Supplier<StreamClient> streams;
     private final BooleanSupplier keyIsNew;
-    private final LogLimiter limiter;
+    private final TcpFallback tcp;
     private final Map<Callee, Call> calls = new HashMap<>();
     private final Set<Call> open = new LinkedHashSet<>();
     private final Queue<Call> waiting = new ArrayDeque<>();
@@ -65,6 +64,7 @@ final class RollCall {
             PendingAcks pendingAcks,
             PacketSender sender,
             Supplier<StreamClient> streams,
+            TcpFallback tcp,
             BooleanSupplier keyIsNew) {
         this.config = config;
         this.loop = loop;
@@ -73,7 +73,7 @@ final class RollCall {
         this.sender = sender;
         this.streams = streams;
         this.keyIsNew = keyIsNew;
-        this.limiter = Probe.newLimiter(loop);
+        this.tcp = tcp;
     }
 
     /**
@@ -156,7 +156,7 @@ final class RollCall {
                 return;
             }
             await(config.probing().timeout().toNanos(), this::askOthers);
-            sender.sendAlone(List.of(question()), to, MemberlistNode.VERSIONS_UNKNOWN, PacketSender.NO_LISTENER);
+            sender.sendAlone(List.of(question()), to, PacketSender.VERSIONS_UNKNOWN, PacketSender.NO_LISTENER);
         }
 
         private void askOthers() {
@@ -166,7 +166,7 @@ final class RollCall {
             for (MemberEntry helper : table.select(probing.indirectChecks(), this::mayHelp)) {
                 sender.send(request, helper.address.socketAddress(), PacketSender.NO_LISTENER);
             }
-            if (Probe.mayPingOverTcp(callee.name, probing, limiter)) {
+            if (tcp.allows(callee.name)) {
                 streams.get().pingOverTcp(callee.address.socketAddress(), question(), waitNanos, this::streamEnded);
             }
         }

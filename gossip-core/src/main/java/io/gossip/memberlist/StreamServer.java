@@ -52,6 +52,7 @@ final class StreamServer {
     private final SourceLimit sources;
     private final SecureStreams streams;
     private final AntiEntropy antiEntropy;
+    private final ContentServer content;
     private final Application application;
     private final BadInput badInput;
     private final MemberlistMetrics metrics;
@@ -72,6 +73,7 @@ final class StreamServer {
             SourceLimit sources,
             SecureStreams streams,
             AntiEntropy antiEntropy,
+            ContentServer content,
             Application application,
             BadInput badInput,
             MemberlistMetrics metrics) {
@@ -81,6 +83,7 @@ final class StreamServer {
         this.sources = sources;
         this.streams = streams;
         this.antiEntropy = antiEntropy;
+        this.content = content;
         this.application = application;
         this.badInput = badInput;
         this.metrics = metrics;
@@ -246,7 +249,7 @@ final class StreamServer {
                 if (theirs.wanted().isEmpty()) {
                     exchange(connection, theirs);
                 } else {
-                    respond(connection, antiEntropy.chainsFor(theirs), theirs.readable());
+                    respond(connection, content.answer(theirs), theirs.readable());
                     connection.close();
                 }
                 return;

@@ -21,9 +21,6 @@ import java.util.List;
  */
 final class Suspicion {
 
-    /** Greater than the decimal logarithm of any number of nodes. */
-    static final int LARGEST_SCALE = 10;
-
     private static final long NANOS_PER_MILLI = 1_000_000;
 
     private final EventLoop loop;

@@ -46,7 +46,7 @@ class AntiEntropyTest {
         "10000, 10"
     })
     void theIntervalGrowsWithTheCluster(int nodes, int multiple) {
-        assertThat(rig.antiEntropy.intervalNanos(nodes))
+        assertThat(PushPullInterval.nanos(rig.config.streams(), nodes))
                 .isEqualTo(Duration.ofSeconds(30).multipliedBy(multiple).toNanos());
     }
 
@@ -54,7 +54,7 @@ class AntiEntropyTest {
     void theIntervalIsTheFormulaOfTheProtocolReference() {
         for (int nodes = 33; nodes < 5_000; nodes++) {
             long multiple = (long) Math.ceil(Math.log(nodes) / Math.log(2) - 5 - 1e-9) + 1;
-            assertThat(rig.antiEntropy.intervalNanos(nodes))
+            assertThat(PushPullInterval.nanos(rig.config.streams(), nodes))
                     .as("%d nodes", nodes)
                     .isEqualTo(multiple * 30_000_000_000L);
         }

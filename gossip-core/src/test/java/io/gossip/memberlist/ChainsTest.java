@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 class ChainsTest {
 
     private final Rig rig = new Rig();
-    private final Chains chains = new Chains(rig.config, rig.loop, rig.table, () -> rig.streamClient, rig.badInput);
+    private final Chains chains = new Chains(rig.config, rig.loop, rig.table, () -> rig.streamClient);
     private final Plausibility plausibility = new Plausibility(rig.config.admission(), rig.table, rig.badInput);
     private final Chained identities = new Chained(chain(0, 400, 400), true);
     private final Proofs proofs =
@@ -164,7 +164,11 @@ class ChainsTest {
                 ByteBuffer bytes = mutated(out.toBytes(), random).asBuffer();
                 if (rig.codec.newStreamDecoder().decode(bytes) instanceof PushPull theirs) {
                     proofs.heard(theirs, null);
-                    chains.received(proofs.answer(theirs).chains(), Downloads.MAX_PER_REQUEST);
+                    chains.received(
+                            new ContentServer(chains::get, page -> Bytes.EMPTY)
+                                    .answer(theirs)
+                                    .chains(),
+                            Downloads.MAX_PER_REQUEST);
                     chains.received(theirs.chains(), Downloads.MAX_PER_REQUEST);
                     understood++;
                 }

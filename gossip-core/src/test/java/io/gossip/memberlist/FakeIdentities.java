@@ -71,7 +71,7 @@ class FakeIdentities implements Identities {
     private static Bytes chainIn(Bytes proof) {
         ByteBuffer in = proof.asBuffer();
         int length = in.remaining() < 2 ? 0 : in.getShort() & 0xFFFF;
-        return length > in.remaining() ? Bytes.EMPTY : Proof.take(in, length);
+        return length > in.remaining() ? Bytes.EMPTY : Downloads.take(in, length);
     }
 
     /** Depends on the first certificate, as a real one does. */
@@ -79,7 +79,7 @@ class FakeIdentities implements Identities {
         String signed = announcement.node()
                 + announcement.incarnation()
                 + announcement.meta().hashCode()
-                + Proof.take(chain.asBuffer(), 32).hashCode();
+                + Downloads.take(chain.asBuffer(), 32).hashCode();
         Bytes hash = Proof.fingerprintOf(Bytes.of(signed.getBytes(StandardCharsets.UTF_8)));
         return Bytes.of(Arrays.copyOf(hash.toArray(), SIGNATURE_BYTES));
     }

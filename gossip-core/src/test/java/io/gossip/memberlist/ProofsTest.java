@@ -297,7 +297,7 @@ class ProofsTest {
             sent.add(message);
             if (message instanceof PushPull state) {
                 for (ByteBuffer in = state.wanted().asBuffer(); in.hasRemaining(); ) {
-                    fetched.add(Proof.take(in, Proof.FINGERPRINT_BYTES));
+                    fetched.add(Downloads.take(in, Proof.FINGERPRINT_BYTES));
                 }
                 if (!codecCarriesChains) {
                     codec.encodeStream(new PushPull(state.join(), state.nodes(), state.userState(), 0), out);
