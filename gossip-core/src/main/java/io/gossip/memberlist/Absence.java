@@ -136,7 +136,7 @@ final class Absence {
             for (MemberEntry member : List.copyOf(table.entries())) {
                 if (!isKnown(member)) {
                     open++;
-                    rollCall.ask(member.name, member.address, answered -> {
+                    rollCall.ask(member.name, member.address(), answered -> {
                         if (answered) {
                             confirmed.add(member);
                         }
@@ -203,10 +203,10 @@ final class Absence {
     }
 
     private void call(MemberEntry member) {
-        rollCall.ask(member.name, member.address, answered -> {
+        rollCall.ask(member.name, member.address(), answered -> {
             if (answered && away && !exchanging) {
                 exchanging = true;
-                exchange.accept(member.address.socketAddress(), failure -> {
+                exchange.accept(member.address().socketAddress(), failure -> {
                     exchanging = false;
                     away = false; // after a failure, the regular exchanges take over
                     informedAt = loop.nanoTime();

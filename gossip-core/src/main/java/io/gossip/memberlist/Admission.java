@@ -39,9 +39,9 @@ final class Admission {
         if (known == null) {
             return true;
         }
-        boolean saysTheSame = known.address.equals(message.address())
-                && known.meta.equals(message.meta())
-                && known.versions.equals(message.versions());
+        boolean saysTheSame = known.address().equals(message.address())
+                && known.meta().equals(message.meta())
+                && known.versions().equals(message.versions());
         return known.isNews(message) && (known.isGone() || !saysTheSame);
     }
 

@@ -57,7 +57,8 @@ final class AntiEntropy implements MemberTable.Listener {
     private final MemberlistConfig config;
     private final EventLoop loop;
     private final MemberTable table;
-    private final Membership membership;
+    private final Intake intake;
+    private final OwnState own;
     private final Proofs proofs;
     private final Hearsay hearsay;
     private final Absence absence;
@@ -77,7 +78,9 @@ final class AntiEntropy implements MemberTable.Listener {
             MemberlistConfig config,
             EventLoop loop,
             MemberTable table,
-            Membership membership,
+            Intake intake,
+            OwnState own,
+            Proofs proofs,
             Hearsay hearsay,
             Absence absence,
             Application application,
@@ -89,10 +92,11 @@ final class AntiEntropy implements MemberTable.Listener {
         this.config = config;
         this.loop = loop;
         this.table = table;
-        this.membership = membership;
+        this.intake = intake;
+        this.own = own;
         this.hearsay = hearsay;
         this.absence = absence;
-        this.proofs = membership.proofs();
+        this.proofs = proofs;
         this.application = application;
         this.streams = streams;
         this.metrics = metrics;
@@ -162,12 +166,12 @@ final class AntiEntropy implements MemberTable.Listener {
             if (versions.mayBeTold(entry)) {
                 nodes.add(new PushPullNode(
                         entry.name,
-                        entry.address,
-                        entry.meta,
-                        entry.incarnation,
+                        entry.address(),
+                        entry.meta(),
+                        entry.incarnation(),
                         entry.state(),
-                        entry.versions,
-                        proofs.inForm(entry.proof, longProofs)));
+                        entry.versions(),
+                        proofs.inForm(entry.proof(), longProofs)));
             }
         }
         return new PushPull(join, nodes, added, 0, List.of(), Bytes.EMPTY, proofs.ownChain());
@@ -214,13 +218,13 @@ final class AntiEntropy implements MemberTable.Listener {
             done.accept(null);
         };
         if (hearsay.concerns(theirs.nodes())) {
-            membership.mergeChecked(theirs.nodes(), merged);
+            intake.mergeChecked(theirs.nodes(), merged);
             return;
         }
         if (join && knowsNoOther() && isCommonKnowledge(theirs.nodes())) {
-            membership.learnQuietly(theirs.nodes());
+            intake.learnQuietly(theirs.nodes());
         }
-        membership.merge(theirs.nodes(), merged);
+        intake.merge(theirs.nodes(), merged);
     }
 
     private boolean knowsNoOther() {
@@ -335,12 +339,12 @@ final class AntiEntropy implements MemberTable.Listener {
 
     /** Whether a first state has a suspect, or an earlier run of this node at another address. Then others may be restarting as well. */
     private boolean isInFlux(PushPull theirs) {
-        Address own = membership.self().address;
+        Address here = table.self().address();
         return exchangesEarly()
                 && theirs.nodes().stream()
                         .anyMatch(node -> node.state() == NodeState.SUSPECT
                                 || (node.name().equals(config.name())
-                                        && !node.address().equals(own)));
+                                        && !node.address().equals(here)));
     }
 
     /** By then the seed has settled the {@link Claims} that were open, whose gossip mostly goes to addresses that are gone. */
@@ -396,7 +400,7 @@ final class AntiEntropy implements MemberTable.Listener {
 
     private void exchangeRegularly() {
         next = loop.schedule(PushPullInterval.nanos(config.streams(), table.size()), this::exchangeRegularly);
-        membership.renewProof();
+        own.renewProof();
         exchangeWithRandomMember();
     }
 
@@ -422,9 +426,9 @@ final class AntiEntropy implements MemberTable.Listener {
     private void exchangeWithRandomMember() {
         int missed = newcomers;
         newcomers = 0;
-        MemberEntry self = membership.self();
+        MemberEntry self = table.self();
         for (MemberEntry peer : table.select(1, entry -> entry != self && entry.state() == NodeState.ALIVE)) {
-            exchange(peer.address.socketAddress(), false, failure -> {
+            exchange(peer.address().socketAddress(), false, failure -> {
                 if (failure == null) {
                     earlyNanos = shortestNanos();
                 } else {
@@ -436,7 +440,7 @@ final class AntiEntropy implements MemberTable.Listener {
                                             + " reached over TCP",
                                     Printable.of(peer.name),
                                     failure,
-                                    peer.address));
+                                    peer.address()));
                     newcomers += missed;
                     earlyNanos = Math.min(
                             2 * earlyNanos, config.streams().pushPullInterval().toNanos());
@@ -466,7 +470,7 @@ final class AntiEntropy implements MemberTable.Listener {
         VersionCheck(Collection<MemberEntry> local) {
             for (MemberEntry entry : local) {
                 if (entry.state() == NodeState.ALIVE) {
-                    narrow(entry.versions);
+                    narrow(entry.versions());
                 }
             }
         }
@@ -485,8 +489,8 @@ final class AntiEntropy implements MemberTable.Listener {
                 }
             }
             for (MemberEntry entry : local) {
-                if (entry.state() != NodeState.LEFT && !check.allows(entry.versions)) {
-                    return check.describe(entry.name, entry.versions);
+                if (entry.state() != NodeState.LEFT && !check.allows(entry.versions())) {
+                    return check.describe(entry.name, entry.versions());
                 }
             }
             return null;
@@ -497,7 +501,7 @@ final class AntiEntropy implements MemberTable.Listener {
          * whole state because of it.
          */
         boolean mayBeTold(MemberEntry entry) {
-            return !entry.secret && (entry.state() != NodeState.LEFT || allows(entry.versions));
+            return !entry.secret() && (entry.state() != NodeState.LEFT || allows(entry.versions()));
         }
 
         private void narrow(Versions versions) {

@@ -39,7 +39,7 @@ final class Application {
     private final EventLoop loop;
     private final long patienceNanos;
     private final int maxPayloadBytes;
-    private Consumer<Node> onChange = node -> {};
+    private final Consumer<Node> onChange;
     private Consumer<String> onNewSnapshot = name -> {};
     private Bytes ackPayload = Bytes.EMPTY;
     private boolean askedForPayload;
@@ -50,11 +50,13 @@ final class Application {
      * Connects one node with its application.
      *
      * @param watcher notified of each change immediately, on the event loop, before the application
+     * @param onChange the part of this node that follows each change, after the application
      * @param badInput reports input that the application rejects
      */
     Application(
             CompositeDelegate delegate,
             EventDelegate watcher,
+            Consumer<Node> onChange,
             DelegateCalls calls,
             MemberlistConfig config,
             EventLoop loop,
@@ -62,6 +64,7 @@ final class Application {
             MemberlistMetrics metrics) {
         this.delegate = delegate;
         this.watcher = watcher;
+        this.onChange = onChange;
         this.calls = calls;
         this.badInput = badInput;
         this.metrics = metrics;
@@ -78,11 +81,6 @@ final class Application {
     /** Number of membership changes so far. */
     long changes() {
         return changes;
-    }
-
-    /** Sets the part of this node that follows each change. */
-    void onChange(Consumer<Node> follower) {
-        onChange = follower;
     }
 
     /** Sets who receives the name of each node whose {@link MemberEntry#snapshot} has changed. */
@@ -133,7 +131,8 @@ final class Application {
         return calls.unanswered();
     }
 
-    void conflict(Node existing, Node other) {
+    void conflict(Node existing, Alive claim) {
+        Node other = node(claim);
         // Asked as a question, which may be dropped: other nodes determine how many conflicts there are.
         calls.ask(
                 Question.withoutAnswer(

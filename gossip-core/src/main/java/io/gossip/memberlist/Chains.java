@@ -74,7 +74,7 @@ final class Chains implements Downloads.User {
     private void forgetUnused() {
         Set<Bytes> used = new HashSet<>();
         for (MemberEntry entry : table.entries()) {
-            Proof proof = Proof.read(entry.proof);
+            Proof proof = Proof.read(entry.proof());
             if (proof != null) {
                 used.add(proof.fingerprint());
             }
@@ -113,9 +113,9 @@ final class Chains implements Downloads.User {
         List<MemberEntry> members = table.select(
                 1,
                 entry -> entry.state() == NodeState.ALIVE
-                        && entry.versions.has(Capability.FINGERPRINTS)
+                        && entry.versions().has(Capability.FINGERPRINTS)
                         && !entry.name.equals(config.name()));
-        return members.isEmpty() ? null : members.get(0).address.socketAddress();
+        return members.isEmpty() ? null : members.get(0).address().socketAddress();
     }
 
     /** The node that has passed an announcement on may still be fetching its chain, and the author is not to be overrun. */

@@ -1,10 +1,10 @@
 package io.gossip.memberlist;
 
+import io.gossip.runtime.EventLoop;
 import io.gossip.wire.Message.Alive;
 import io.gossip.wire.Message.Ping;
 import io.gossip.wire.Message.Suspect;
 import io.gossip.wire.NodeState;
-import io.gossip.wire.Versions;
 import java.net.InetSocketAddress;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -29,6 +29,10 @@ import org.jspecify.annotations.Nullable;
  */
 final class Corrections {
 
+    private static final long FIRST_INCARNATION = 1;
+
+    private final MemberlistConfig config;
+    private final EventLoop loop;
     private final boolean silent;
     private final String selfName;
     private final MemberTable table;
@@ -39,7 +43,9 @@ final class Corrections {
     private boolean told;
     private boolean returnerTold;
 
-    Corrections(MemberlistConfig config, MemberTable table, PacketSender sender, Proofs proofs) {
+    Corrections(MemberlistConfig config, EventLoop loop, MemberTable table, PacketSender sender, Proofs proofs) {
+        this.config = config;
+        this.loop = loop;
         this.silent = !config.has(Refinement.CORRECTION);
         this.selfName = config.name();
         this.table = table;
@@ -57,11 +63,11 @@ final class Corrections {
     /** Called when a packet says that a node is suspect or dead. */
     void accused(InetSocketAddress source, String node, long incarnation, String accuser) {
         MemberEntry entry = table.get(node);
-        if (entry == null || entry.secret || entry.state() != NodeState.ALIVE) {
+        if (entry == null || entry.secret() || entry.state() != NodeState.ALIVE) {
             return;
         }
         boolean aboutSelf = node.equals(selfName);
-        boolean refuted = incarnation < entry.incarnation;
+        boolean refuted = incarnation < entry.incarnation();
         if (aboutSelf && refuted) {
             tell(accuser, source, entry);
         }
@@ -73,18 +79,45 @@ final class Corrections {
 
     /** Called when a packet pings this node; after an accusation, the ping asks for a second opinion. */
     void pinged(Ping ping, InetSocketAddress replyTo) {
-        if (wronged != null && accusedAt < wronged.incarnation) {
+        if (wronged != null && accusedAt < wronged.incarnation()) {
             tell(ping.sourceNode(), replyTo, wronged);
         }
     }
 
-    /** Called when a packet announces a node that is gone with an outdated incarnation. */
-    void returned(Suspect objection, Versions receiver) {
-        MemberEntry entry = table.get(objection.node());
-        if (!returnerTold && entry != null) {
+    /** Called for each gossiped announcement. */
+    void announced(Alive message) {
+        Suspect objection = objection(message);
+        if (objection != null && !returnerTold) {
             returnerTold = true;
-            sender.sendAlone(List.of(objection), entry.address.socketAddress(), receiver, PacketSender.NO_LISTENER);
+            sender.sendAlone(
+                    List.of(objection),
+                    message.address().socketAddress(),
+                    message.versions(),
+                    PacketSender.NO_LISTENER);
         }
+    }
+
+    /**
+     * What a node has to refute if it is gone for this node and announces itself with an outdated incarnation: it has
+     * returned through a member that no longer remembers it, and starts below its last incarnation.
+     *
+     * <p>Null if another node has taken its name. Also null if the node still receives gossip and the message may date
+     * from before its death; this is impossible for the first incarnation, which is only used by a node that has just
+     * started.
+     */
+    @Nullable
+    private Suspect objection(Alive announced) {
+        MemberEntry entry = table.get(announced.node());
+        if (entry == null
+                || entry.name.equals(selfName)
+                || !entry.isGone()
+                || (announced.incarnation() > FIRST_INCARNATION
+                        && entry.isToldNews(
+                                loop.nanoTime(), config.gossip().toTheDead().toNanos()))
+                || entry.isNews(announced)) {
+            return null;
+        }
+        return new Suspect(entry.refutableIncarnation(), entry.name, config.name());
     }
 
     private void tell(String asking, InetSocketAddress source, MemberEntry accused) {
@@ -92,11 +125,11 @@ final class Corrections {
         if (told || member == null) {
             return;
         }
-        InetSocketAddress known = member.address.socketAddress();
+        InetSocketAddress known = member.address().socketAddress();
         if (known.getAddress().equals(source.getAddress())) {
             told = true;
             Alive refutation = proofs.forGossip(accused.announcement());
-            sender.sendAlone(List.of(refutation), known, member.versions, PacketSender.NO_LISTENER);
+            sender.sendAlone(List.of(refutation), known, member.versions(), PacketSender.NO_LISTENER);
         }
     }
 }

@@ -40,6 +40,10 @@ final class FailureDetector {
     private @Nullable Probe running;
 
     private final Map<MemberEntry, Probe> outOfTurn = new HashMap<>();
+
+    /** When members were last probed out of turn. Times older than an interval are dropped after each round. */
+    private final Map<MemberEntry, Long> probedOutOfTurnAt = new HashMap<>();
+
     private @Nullable Timer nextProbe;
 
     FailureDetector(Probe.Tools tools, RandomGenerator random) {
@@ -83,7 +87,7 @@ final class FailureDetector {
     /** Probes a member immediately, unless that has already happened within the last interval or is not over yet. */
     void probeNow(String name) {
         MemberEntry target = tools.table().get(name);
-        if (intervalNanos > 0 && target != null && target != tools.membership().self()) {
+        if (intervalNanos > 0 && target != null && target != tools.table().self()) {
             probeOutOfTurn(target, true);
         }
     }
@@ -91,10 +95,10 @@ final class FailureDetector {
     private void probeOutOfTurn(MemberEntry target, boolean urgent) {
         if (target.state() != NodeState.ALIVE
                 || outOfTurn.containsKey(target)
-                || loop().nanoTime() - target.probedOutOfTurnAt < intervalNanos) {
+                || loop().nanoTime() - probedOutOfTurnAt.getOrDefault(target, target.knownSince) < intervalNanos) {
             return;
         }
-        target.probedOutOfTurnAt = loop().nanoTime();
+        probedOutOfTurnAt.put(target, loop().nanoTime());
         long nanos = tools.health().stretch(intervalNanos);
         Probe probe = new Probe(tools, target, nanos, urgent, ended -> outOfTurn.remove(target));
         outOfTurn.put(target, probe);
@@ -144,7 +148,8 @@ final class FailureDetector {
     private @Nullable MemberEntry nextTarget() {
         if (probesSinceReaping++ >= ring.others()) {
             probesSinceReaping = 1;
-            tools.table().reap(tools.membership().self(), reapAfterNanos, forgetLeaversAfterNanos(), loop().nanoTime());
+            probedOutOfTurnAt.values().removeIf(at -> loop().nanoTime() - at >= intervalNanos);
+            tools.table().reap(reapAfterNanos, forgetLeaversAfterNanos(), loop().nanoTime());
         }
         return ring.others() == 0 ? null : ring.inTurn(nextTurn());
     }

@@ -96,10 +96,13 @@ final class Hearsay {
     }
 
     private void ask(MemberEntry member, Consumer<MemberEntry> silent) {
-        long incarnation = member.incarnation;
-        Address address = member.address;
+        long incarnation = member.incarnation();
+        Address address = member.address();
         rollCall.ask(member.name, address, answered -> {
-            if (!answered && !member.isGone() && member.incarnation == incarnation && member.address.equals(address)) {
+            if (!answered
+                    && !member.isGone()
+                    && member.incarnation() == incarnation
+                    && member.address().equals(address)) {
                 silent.accept(member);
             }
         });

@@ -81,7 +81,7 @@ final class IndirectPings {
         InetSocketAddress target = ports.complete(request.target()).socketAddress();
         MemberEntry member = table.get(request.node());
         InetSocketAddress replyTo = table.replyAddress(from, request.source(), request.sourceNode());
-        boolean known = member != null && member.address.socketAddress().equals(target);
+        boolean known = member != null && member.address().socketAddress().equals(target);
         if (!known && !target.getAddress().equals(from.getAddress())) {
             // Sent immediately, or the requesting node would take the silence for a sign that it is unhealthy itself.
             nack(request, replyTo);

@@ -63,8 +63,8 @@ final class Inquiry {
             return;
         }
         String self = tools.config().name();
-        IndirectPing request = new IndirectPing(sequence, target.address, target.name, nack, null, self);
-        InetSocketAddress to = helper.address.socketAddress();
+        IndirectPing request = new IndirectPing(sequence, target.address(), target.name, nack, null, self);
+        InetSocketAddress to = helper.address().socketAddress();
         if (tools.config().has(Refinement.REFUSAL)) {
             Ping ping = new Ping(tools.pendingAcks().newNumber(), helper.name, null, self);
             long askedAt = tools.loop().nanoTime();

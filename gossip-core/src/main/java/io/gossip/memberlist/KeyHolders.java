@@ -27,7 +27,7 @@ final class KeyHolders implements PacketKeys.Cluster {
     }
 
     static boolean readsDetails(MemberEntry member) {
-        return member.versions.readsTls() && member.versions.has(Capability.KEY_DETAILS);
+        return member.versions().readsTls() && member.versions().has(Capability.KEY_DETAILS);
     }
 
     @Override
@@ -46,7 +46,7 @@ final class KeyHolders implements PacketKeys.Cluster {
     @Override
     public boolean hasOlderRelease() {
         for (MemberEntry entry : table.entries()) {
-            if (entry.versions.readsTls() && !readsDetails(entry) && !entry.isGone()) {
+            if (entry.versions().readsTls() && !readsDetails(entry) && !entry.isGone()) {
                 return true;
             }
         }
@@ -83,6 +83,6 @@ final class KeyHolders implements PacketKeys.Cluster {
     private void greet(MemberEntry member) {
         Ping ping = new Ping(0, member.name, null, config.name());
         long timeoutNanos = config.streams().timeout().toNanos();
-        streams.get().ping(member.address.socketAddress(), ping, timeoutNanos, answered -> {});
+        streams.get().ping(member.address().socketAddress(), ping, timeoutNanos, answered -> {});
     }
 }

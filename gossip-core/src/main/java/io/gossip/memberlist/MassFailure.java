@@ -121,6 +121,6 @@ final class MassFailure implements MemberTable.Listener, PendingAcks.Listener {
         tools.pendingAcks().register(sequence, this);
         next = loop.schedule(lateNanos, this::pingNext);
         Ping ping = new Ping(sequence, successor.name, null, tools.config().name());
-        tools.sender().send(ping, successor.address.socketAddress(), PacketSender.NO_LISTENER);
+        tools.sender().send(ping, successor.address().socketAddress(), PacketSender.NO_LISTENER);
     }
 }

@@ -16,44 +16,35 @@ final class MemberEntry {
     private static final int MOST_REPORTERS = 8;
 
     final String name;
-    Address address;
-    Bytes meta;
-    Versions versions;
+
+    /** When it was added to the table. */
+    final long knownSince;
+
+    private Address address;
+    private Bytes meta;
+    private Versions versions;
 
     /** Shows that the node has announced address, metadata, versions and incarnation; see {@link Proofs}. */
-    Bytes proof = Bytes.EMPTY;
+    private Bytes proof = Bytes.EMPTY;
 
-    long incarnation;
+    private long incarnation;
 
     /** The highest incarnation at which it was accused since it was last alive. It can only return with a higher one. */
-    long accused;
+    private long accused;
 
     /** The last incarnation at which its host was reported to refuse connections; 0 if there is none. */
-    long refusedIncarnation;
-
-    /** When it was last probed out of turn; initially, when it became known. */
-    long probedOutOfTurnAt;
-
-    /** When the last probe began that it has answered; initially, when it became known. */
-    long answeredProbeBegunAt;
-
-    /** The latest alive message in which another address claimed its name, until {@link Claims} has settled that. */
-    @Nullable
-    Alive claim;
-
-    long claimedAt;
+    private long refusedIncarnation;
 
     /** Whether other nodes are not told about it. Only used for this node itself, after it has withdrawn. */
-    boolean secret;
+    private boolean secret;
 
     /** See {@link Node#reportedBy}. Only for people: no rule depends on it. */
-    List<String> reportedBy = List.of();
+    private List<String> reportedBy = List.of();
 
     private NodeState state = NodeState.DEAD;
     private long stateChangedAt;
     private @Nullable Suspicion suspicion;
     private @Nullable Timer endOfRefusal;
-    private @Nullable Timer endOfClaim;
 
     /** Creates a row for a new node, which counts as dead until its alive message has been applied. */
     MemberEntry(String name, Address address, Bytes meta, Versions versions, long nowNanos) {
@@ -62,8 +53,77 @@ final class MemberEntry {
         this.meta = meta;
         this.versions = versions;
         this.stateChangedAt = nowNanos;
-        this.probedOutOfTurnAt = nowNanos;
-        this.answeredProbeBegunAt = nowNanos;
+        this.knownSince = nowNanos;
+    }
+
+    Address address() {
+        return address;
+    }
+
+    Bytes meta() {
+        return meta;
+    }
+
+    Versions versions() {
+        return versions;
+    }
+
+    Bytes proof() {
+        return proof;
+    }
+
+    long incarnation() {
+        return incarnation;
+    }
+
+    boolean secret() {
+        return secret;
+    }
+
+    /** An announcement of the node must have a higher incarnation than this to count. */
+    long refutableIncarnation() {
+        return Math.max(incarnation, accused);
+    }
+
+    /** Whether its host has been reported to refuse connections since its last announcement. */
+    boolean wasRefused() {
+        return refusedIncarnation == incarnation;
+    }
+
+    /** Takes over an announcement, apart from the address and the proof. That ends all accusations. */
+    void announced(Alive message) {
+        suspicion(null);
+        versions = message.versions();
+        incarnation = message.incarnation();
+        meta = message.meta();
+        accused = 0;
+        forgetReporters();
+    }
+
+    /** Only called by {@link MemberTable#changeAddress}, which updates its index. */
+    void address(Address newAddress) {
+        address = newAddress;
+    }
+
+    void proof(Bytes newProof) {
+        proof = newProof;
+    }
+
+    void incarnation(long newIncarnation) {
+        incarnation = newIncarnation;
+    }
+
+    void secret(boolean isSecret) {
+        secret = isSecret;
+    }
+
+    /** Records an accusation while the node is gone. If it had returned unnoticed, the announcement of that return is now outdated. */
+    void accuse(long atIncarnation) {
+        accused = Math.max(accused, atIncarnation);
+    }
+
+    void forgetReporters() {
+        reportedBy = List.of();
     }
 
     NodeState state() {
@@ -107,19 +167,6 @@ final class MemberEntry {
     void reportedBy(String reporter) {
         if (reportedBy.size() < MOST_REPORTERS && !reporter.isEmpty() && !reportedBy.contains(reporter)) {
             reportedBy = Stream.concat(reportedBy.stream(), Stream.of(reporter)).toList();
-        }
-    }
-
-    /** Records when to decide on a claim to its name. */
-    void claimedUntil(Timer end) {
-        endOfClaim = end;
-    }
-
-    /** Cancels all timers, because this node shuts down. */
-    void close() {
-        suspicion(null);
-        if (endOfClaim != null) {
-            endOfClaim.cancel();
         }
     }
 

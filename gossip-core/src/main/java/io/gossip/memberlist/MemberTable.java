@@ -33,8 +33,12 @@ final class MemberTable {
 
         /** A member is gone; its state shows whether it left or died. */
         default void gone(MemberEntry entry) {}
+
+        /** A node that was gone has been removed from the table. */
+        default void forgotten(MemberEntry entry) {}
     }
 
+    private final String selfName;
     private final RandomGenerator random;
     private final MemberlistMetrics metrics;
     private final Map<String, MemberEntry> byName = new HashMap<>();
@@ -46,7 +50,8 @@ final class MemberTable {
     private final int[] countByState = new int[NodeState.values().length];
     private final List<Listener> listeners = new ArrayList<>();
 
-    MemberTable(RandomGenerator random, MemberlistMetrics metrics) {
+    MemberTable(String selfName, RandomGenerator random, MemberlistMetrics metrics) {
+        this.selfName = selfName;
         this.random = random;
         this.metrics = metrics;
     }
@@ -54,6 +59,21 @@ final class MemberTable {
     @Nullable
     MemberEntry get(String name) {
         return byName.get(name);
+    }
+
+    /** This node's row. */
+    MemberEntry self() {
+        MemberEntry self = byName.get(selfName);
+        if (self == null) {
+            throw new IllegalStateException("not announced yet");
+        }
+        return self;
+    }
+
+    /** Whether this node has announced that address. */
+    boolean isOwnAddress(Address address) {
+        MemberEntry self = byName.get(selfName);
+        return self != null && self.address().socketAddress().equals(address.socketAddress());
     }
 
     /** The member at an address; the latest one if it has taken over the address of another. */
@@ -72,7 +92,7 @@ final class MemberTable {
     private void index(MemberEntry entry) {
         if (byAddress != null && !entry.isGone()) {
             byAddress
-                    .computeIfAbsent(entry.address.socketAddress(), free -> new ArrayList<>(1))
+                    .computeIfAbsent(entry.address().socketAddress(), free -> new ArrayList<>(1))
                     .add(entry);
         }
     }
@@ -80,7 +100,7 @@ final class MemberTable {
     private void unindex(MemberEntry entry) {
         if (byAddress != null) {
             byAddress.computeIfPresent(
-                    entry.address.socketAddress(),
+                    entry.address().socketAddress(),
                     (address, there) -> there.remove(entry) && there.isEmpty() ? null : there);
         }
     }
@@ -141,7 +161,7 @@ final class MemberTable {
 
     void changeAddress(MemberEntry entry, Address address) {
         unindex(entry);
-        entry.address = address;
+        entry.address(address);
         index(entry);
     }
 
@@ -150,20 +170,20 @@ final class MemberTable {
     }
 
     /**
-     * Removes nodes that have been gone for long enough.
+     * Removes nodes that have been gone for long enough. This node stays, even after it has left.
      *
-     * @param self this node, which is never removed, not even after it has left
      * @param deadForNanos how long dead nodes are kept
      * @param leftForNanos how long nodes that left are kept
      */
-    void reap(MemberEntry self, long deadForNanos, long leftForNanos, long nowNanos) {
+    void reap(long deadForNanos, long leftForNanos, long nowNanos) {
         for (Iterator<MemberEntry> each = order.iterator(); each.hasNext(); ) {
             MemberEntry entry = each.next();
             long keepNanos = entry.state() == NodeState.LEFT ? leftForNanos : deadForNanos;
-            if (entry != self && entry.isGone() && entry.nanosInState(nowNanos) > keepNanos) {
+            if (entry.isGone() && entry.nanosInState(nowNanos) > keepNanos && !entry.name.equals(selfName)) {
                 each.remove();
                 byName.remove(entry.name);
                 recount(entry.state(), -1);
+                listeners.forEach(listener -> listener.forgotten(entry));
             }
         }
     }
@@ -178,9 +198,9 @@ final class MemberTable {
         if (claimed == null || member == null) {
             return source;
         }
-        InetSocketAddress known = member.address.socketAddress();
+        InetSocketAddress known = member.address().socketAddress();
         // The addresses are also the same if one of them is an IPv4-mapped IPv6 address.
-        boolean same = member.address.equals(claimed) || known.equals(claimed.socketAddress());
+        boolean same = member.address().equals(claimed) || known.equals(claimed.socketAddress());
         return same ? known : source;
     }
 

@@ -2,6 +2,7 @@ package io.gossip.memberlist;
 
 import static io.gossip.runtime.Settings.FOREVER;
 
+import io.gossip.internal.Capability;
 import io.gossip.internal.Internal;
 import io.gossip.internal.ProcessWatch;
 import io.gossip.memberlist.internal.Pages;
@@ -171,9 +172,9 @@ public final class MemberlistNode {
      */
     public void start(Runnable joined) {
         if (parts.relocation.startsOnStopgap(parts.address)) {
-            parts.membership.withdraw();
+            parts.own.withdraw();
         }
-        parts.membership.announce(parts.address, parts.ownMeta.first(), () -> {});
+        parts.own.announce(parts.address, parts.ownMeta.first(), () -> {});
         environment.transport().start(parts);
         environment.loop().onStall(this::stalled);
         parts.failureDetector.start(randomOffset(config.probing().interval()));
@@ -232,7 +233,7 @@ public final class MemberlistNode {
         for (String seed : seeds) {
             parsed.add(SeedAddress.parse(seed, parts.joiner.defaultPort()));
         }
-        parts.joiner.join(parsed, parts.membership.self().address.socketAddress()::equals, done);
+        parts.joiner.join(parsed, parts.table.self().address().socketAddress()::equals, done);
     }
 
     /**
@@ -322,7 +323,7 @@ public final class MemberlistNode {
      * @param done called when the message has been sent often enough or the timeout expires
      */
     public void leave(Duration timeout, Runnable done) {
-        if (parts.membership.hasLeft()) {
+        if (parts.own.hasLeft()) {
             done.run();
             return;
         }
@@ -330,7 +331,7 @@ public final class MemberlistNode {
         parts.relocation.stop();
         parts.reachability.stop();
         parts.absence.stop();
-        announceAndWait(timeout, done, parts.membership::leave);
+        announceAndWait(timeout, done, parts.own::leave);
     }
 
     /**
@@ -342,7 +343,7 @@ public final class MemberlistNode {
      */
     public void useName(boolean use) {
         parts.reachability.stop();
-        parts.membership.useName(use);
+        parts.own.useName(use);
     }
 
     /**
@@ -354,11 +355,12 @@ public final class MemberlistNode {
      */
     public void updateMeta(Duration timeout, Runnable done) {
         Bytes meta = parts.ownMeta.next();
-        if (parts.membership.hasLeft()) {
+        if (parts.own.hasLeft()) {
             done.run();
             return;
         }
-        announceAndWait(timeout, done, sent -> parts.membership.announce(parts.membership.self().address, meta, sent));
+        announceAndWait(
+                timeout, done, sent -> parts.own.announce(parts.table.self().address(), meta, sent));
     }
 
     /**
@@ -425,12 +427,12 @@ public final class MemberlistNode {
      * @param member its name; ignored if it is unknown
      */
     public void sendOwnState(String member) {
-        MemberEntry self = parts.membership.self();
-        if (self.secret) {
+        MemberEntry self = parts.table.self();
+        if (self.secret()) {
             return;
         }
-        if (parts.membership.hasLeft()) {
-            sendAlone(member, List.of(new Message.Dead(self.incarnation, self.name, self.name)));
+        if (parts.own.hasLeft()) {
+            sendAlone(member, List.of(new Message.Dead(self.incarnation(), self.name, self.name)));
         } else if (!parts.keyIsNew()) {
             parts.proofs.forAllAtOnce(self.announcement()).ifPresent(alive -> sendAlone(member, List.of(alive)));
         }
@@ -439,7 +441,7 @@ public final class MemberlistNode {
     private void sendAlone(String member, List<Message> messages) {
         MemberEntry to = parts.table.get(member);
         if (to != null) {
-            parts.sender.sendAlone(messages, to.address.socketAddress(), to.versions, PacketSender.NO_LISTENER);
+            parts.sender.sendAlone(messages, to.address().socketAddress(), to.versions(), PacketSender.NO_LISTENER);
         }
     }
 
@@ -482,7 +484,7 @@ public final class MemberlistNode {
      * @return the same object for the whole life of this node
      */
     public ProcessWatch watchProcesses() {
-        parts.membership.offerHeldStreams();
+        parts.own.offer(Capability.HELD_STREAMS);
         return parts.watches;
     }
 
@@ -536,9 +538,7 @@ public final class MemberlistNode {
         parts.rejoiner.stop();
         parts.relocation.stop();
         parts.reachability.stop();
-        for (MemberEntry entry : parts.table.entries()) {
-            entry.close();
-        }
+        parts.membership.stop();
         parts.application.close();
         parts.receiver.close();
         environment.transport().close(() -> {
@@ -556,7 +556,7 @@ public final class MemberlistNode {
      * @return a snapshot
      */
     public Node localNode() {
-        return parts.membership.self().snapshot();
+        return parts.table.self().snapshot();
     }
 
     /**
@@ -637,11 +637,11 @@ public final class MemberlistNode {
         for (BroadcastQueue queue : parts.queues) {
             queued += queue.size();
         }
-        MemberEntry self = parts.membership.self();
+        MemberEntry self = parts.table.self();
         return new Inspection(
-                self.incarnation,
+                self.incarnation(),
                 self.state(),
-                parts.membership.hasLeft(),
+                parts.own.hasLeft(),
                 parts.health.score(),
                 parts.failureDetector.openProbe(),
                 parts.pendingAcks.size(),
@@ -654,7 +654,7 @@ public final class MemberlistNode {
                 parts.streamServer.keptBytes(),
                 parts.membership.suspicions(),
                 parts.reachability.isInDoubt(),
-                parts.membership.isWithdrawn(),
+                parts.own.isWithdrawn(),
                 openPingsOutOfTurn());
     }
 
@@ -748,7 +748,8 @@ public final class MemberlistNode {
     private @Nullable String refusal(Address to) {
         if (!config.admission().requireNodeNames()
                 || parts.table.memberAt(to.socketAddress()) != null
-                || parts.table.entries().stream().anyMatch(entry -> entry.address.equals(to))) {
+                || parts.table.entries().stream()
+                        .anyMatch(entry -> entry.address().equals(to))) {
             return null;
         }
         return "no node is known at " + to + ", and requireNodeNames is set";

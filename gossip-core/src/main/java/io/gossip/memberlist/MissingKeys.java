@@ -67,7 +67,7 @@ final class MissingKeys {
             return false;
         }
         MemberEntry sender = table.memberAt(source);
-        if (sender == null || !sender.versions.readsTls()) {
+        if (sender == null || !sender.versions().readsTls()) {
             searchAgainAt = now + SEARCH_PAUSE_NANOS;
             return false;
         }

@@ -40,6 +40,8 @@ final class NodeParts implements Transport.Handler {
     final Hearsay hearsay;
     final Absence absence;
     final Membership membership;
+    final OwnState own;
+    final Intake intake;
     final Reachability reachability;
     final Relocation relocation;
     final StreamClient streamClient;
@@ -83,12 +85,12 @@ final class NodeParts implements Transport.Handler {
         this.metrics = new GuardedMetrics(reports, new LogLimiter(loop));
         this.warnings = new Warnings(loop);
         this.badInput = new BadInput(warnings, new LogLimiter(loop), metrics);
-        this.application = new Application(delegate, watcher, calls, config, loop, badInput, metrics);
-        this.table = new MemberTable(environment.random(), metrics);
+        this.application = new Application(delegate, watcher, this::changed, calls, config, loop, badInput, metrics);
+        this.table = new MemberTable(config.name(), environment.random(), metrics);
         this.health = new LocalHealth(config.probing().awarenessMaxMultiplier(), metrics);
         this.sender = new PacketSender(config.gossip().packetSize(), packets, codec, transport, queues, metrics);
         this.gossiper = new Gossiper(config, loop, table, queues, sender, metrics);
-        BroadcastQueue membershipNews = addBroadcastQueue();
+        BroadcastQueue news = addBroadcastQueue();
         boolean certified = transport.hasCertificate();
         Plausibility plausibility = new Plausibility(config.admission(), table, badInput);
         this.chains = new Chains(config, loop, table, this::streamClient);
@@ -102,25 +104,38 @@ final class NodeParts implements Transport.Handler {
         TcpFallback tcp = new TcpFallback(config.probing(), seldom);
         this.rollCall = new RollCall(config, loop, table, pendingAcks, sender, this::streamClient, tcp, this::keyIsNew);
         this.hearsay = new Hearsay(config, loop, table, rollCall);
-        this.absence = new Absence(config, loop, table, rollCall, membershipNews, this::exchange, this::askSeeds);
+        this.absence = new Absence(config, loop, table, rollCall, news, this::exchange, this::askSeeds);
+        Admission admission = new Admission(application, table, config.name());
+        Claims claims = new Claims(config, loop, table, sender, rollCall, application, warnings);
+        SecondOpinion secondOpinion = new SecondOpinion(config, table, health, pendingAcks, sender);
         this.membership = new Membership(
                 config,
                 loop,
                 table,
-                membershipNews,
-                ports,
+                news,
                 application,
-                health,
                 plausibility,
-                new SecondOpinion(config, table, health, pendingAcks, sender),
+                admission,
+                claims,
+                secondOpinion,
+                proofs,
+                metrics);
+        this.own = new OwnState(
+                config,
+                table,
+                membership,
+                plausibility,
+                claims,
+                proofs,
+                health,
                 shortcut,
-                new Claims(config, loop, table, sender, rollCall),
-                hearsay,
-                absence::isOutOfDate,
+                this::mayRefute,
                 warnings,
+                new LogLimiter(loop),
                 metrics,
-                announcedVersions(config.versions(), transport),
-                proofs);
+                announcedVersions(config.versions(), transport));
+        this.intake = new Intake(
+                config, table, membership, own, ports, proofs, admission, hearsay, claims, absence::isOutOfDate);
         this.packetKeys = certified
                 ? new PacketKeys(
                         config.framing().keyring(),
@@ -147,16 +162,18 @@ final class NodeParts implements Transport.Handler {
                 streamClient,
                 tcp,
                 seldom,
+                this::answered,
                 warnings,
                 metrics);
         this.failureDetector = new FailureDetector(probeTools, environment.random());
         this.watches = new Watches(probeTools, failureDetector, streams, badInput, environment.random());
-        application.onChange(watches::changed);
         this.antiEntropy = new AntiEntropy(
                 config,
                 loop,
                 table,
-                membership,
+                intake,
+                own,
+                proofs,
                 hearsay,
                 absence,
                 application,
@@ -165,16 +182,8 @@ final class NodeParts implements Transport.Handler {
                 environment.random(),
                 warnings);
         this.reachability = new Reachability(
-                config,
-                loop,
-                table,
-                membership,
-                pendingAcks,
-                sender,
-                member -> exchange(member, ended -> {}),
-                warnings);
-        membership.contradictIf(reachability::accused);
-        this.relocation = new Relocation(config, loop, environment.ownAddress(), table, membership, reachability);
+                config, loop, table, own, pendingAcks, sender, member -> exchange(member, ended -> {}), warnings);
+        this.relocation = new Relocation(config, loop, environment.ownAddress(), table, own, reachability);
         this.joiner = new Joiner(
                 environment.resolver(),
                 antiEntropy,
@@ -187,7 +196,7 @@ final class NodeParts implements Transport.Handler {
                 table,
                 joiner,
                 antiEntropy,
-                to -> to.equals(membership.self().address.socketAddress()) || to.equals(transport.localAddress()),
+                to -> to.equals(table.self().address().socketAddress()) || to.equals(transport.localAddress()),
                 warnings);
         this.indirectPings = new IndirectPings(config, loop, table, ports, pendingAcks, sender, badInput);
         SourceLimit sources = new SourceLimit(loop, config.input().packetsPerSecondPerSource());
@@ -196,7 +205,10 @@ final class NodeParts implements Transport.Handler {
                 sources,
                 packets,
                 table,
-                membership,
+                ports,
+                proofs,
+                intake,
+                own,
                 pendingAcks,
                 indirectPings,
                 pinger -> {
@@ -208,13 +220,13 @@ final class NodeParts implements Transport.Handler {
                 certified ? new MissingKeys(loop, table, streamClient, config) : null,
                 packetKeys,
                 sender,
-                new Corrections(config, table, sender, proofs),
+                new Corrections(config, loop, table, sender, proofs),
                 application,
                 badInput,
                 metrics);
         this.streamServer = new StreamServer(
                 config.streams(),
-                membership::answersTo,
+                own::answersTo,
                 loop,
                 sources,
                 streams,
@@ -260,7 +272,7 @@ final class NodeParts implements Transport.Handler {
     @Override
     public boolean readsQuic(InetSocketAddress address) {
         MemberEntry member = table.memberAt(address);
-        return member != null && member.versions.readsQuic();
+        return member != null && member.versions().readsQuic();
     }
 
     @Override
@@ -271,6 +283,20 @@ final class NodeParts implements Transport.Handler {
     /** Whether many members may lack the key of this node's packets. */
     boolean keyIsNew() {
         return packetKeys != null && packetKeys.areSpreading();
+    }
+
+    // The following methods let a component call one that is created after it.
+
+    private void changed(Node member) {
+        watches.changed(member);
+    }
+
+    private void answered(MemberEntry member, long probeBegunAt) {
+        watches.answered(member, probeBegunAt);
+    }
+
+    private boolean mayRefute() {
+        return reachability.accused();
     }
 
     private void askSeeds() {

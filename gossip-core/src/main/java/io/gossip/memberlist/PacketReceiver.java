@@ -35,7 +35,10 @@ final class PacketReceiver implements PacketFraming.Sink {
     private final SourceLimit sources;
     private final PacketFraming framing;
     private final MemberTable table;
-    private final Membership membership;
+    private final PortMask ports;
+    private final Proofs proofs;
+    private final Intake intake;
+    private final OwnState own;
     private final PendingAcks pendingAcks;
     private final IndirectPings indirectPings;
     private final Consumer<String> pinged;
@@ -60,7 +63,10 @@ final class PacketReceiver implements PacketFraming.Sink {
             SourceLimit sources,
             PacketFraming framing,
             MemberTable table,
-            Membership membership,
+            PortMask ports,
+            Proofs proofs,
+            Intake intake,
+            OwnState own,
             PendingAcks pendingAcks,
             IndirectPings indirectPings,
             Consumer<String> pinged,
@@ -77,7 +83,10 @@ final class PacketReceiver implements PacketFraming.Sink {
         this.sources = sources;
         this.framing = framing;
         this.table = table;
-        this.membership = membership;
+        this.ports = ports;
+        this.proofs = proofs;
+        this.intake = intake;
+        this.own = own;
         this.pendingAcks = pendingAcks;
         this.indirectPings = indirectPings;
         this.pinged = pinged;
@@ -139,10 +148,10 @@ final class PacketReceiver implements PacketFraming.Sink {
             admit(alive);
         } else if (message instanceof Suspect suspect) {
             corrections.accused(source, suspect.node(), suspect.incarnation(), suspect.from());
-            membership.suspect(suspect);
+            intake.suspect(suspect);
         } else if (message instanceof Dead dead) {
             corrections.accused(source, dead.node(), dead.incarnation(), dead.from());
-            membership.dead(dead);
+            intake.dead(dead);
         } else if (message instanceof User user) {
             application.deliver(source, user.payload());
         } else if (message instanceof IndirectPing request) {
@@ -169,12 +178,9 @@ final class PacketReceiver implements PacketFraming.Sink {
      */
     private void admit(Alive alive) {
         if (admission.allows(source.getAddress())) {
-            Suspect objection = membership.objection(alive);
-            if (objection != null) {
-                corrections.returned(objection, alive.versions());
-            }
-            membership.proofs().heard(alive, source);
-            membership.alive(alive);
+            corrections.announced(ports.complete(alive));
+            proofs.heard(alive, source);
+            intake.alive(alive);
         } else {
             badInput.refused(source, "announcement", "it comes from none of the allowedNetworks");
         }
@@ -182,7 +188,7 @@ final class PacketReceiver implements PacketFraming.Sink {
 
     /** Answers every ping for this node or without a name, even after this node has left (section 8.4). */
     private void answer(Ping ping) {
-        if (!membership.answersTo(ping.node())) {
+        if (!own.answersTo(ping.node())) {
             misdirected = true;
             badInput.refused(
                     source,

@@ -129,9 +129,9 @@ final class PacketSender {
      */
     boolean sendNews(MemberEntry to, @Nullable Ping call, Transport.SendListener listener) {
         List<Bytes> parts = new ArrayList<>();
-        boolean checksum = readsChecksums(to.versions);
+        boolean checksum = readsChecksums(to.versions());
         int overhead = framing.gossipOverhead() + (checksum ? PacketFraming.CHECKSUM_OVERHEAD : 0);
-        int room = packetSize(to.address.socketAddress()) - Compound.OVERHEAD - overhead;
+        int room = packetSize(to.address().socketAddress()) - Compound.OVERHEAD - overhead;
         if (call != null) {
             Bytes first = encode(call);
             parts.add(first);
@@ -144,7 +144,7 @@ final class PacketSender {
         if (parts.isEmpty()) {
             return false;
         }
-        dispatch(seal(parts, checksum), to.address.socketAddress(), listener);
+        dispatch(seal(parts, checksum), to.address().socketAddress(), listener);
         return true;
     }
 

@@ -70,7 +70,7 @@ final class PageExchange implements Pages, Downloads.User {
                         && store != null
                         && store.isKeptBy(entry.name)
                         && !entry.name.equals(config.name()));
-        return members.isEmpty() ? null : members.get(0).address.socketAddress();
+        return members.isEmpty() ? null : members.get(0).address().socketAddress();
     }
 
     /** Callers do not see an instance before its page has arrived. */

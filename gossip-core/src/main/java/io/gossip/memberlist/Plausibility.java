@@ -53,15 +53,20 @@ final class Plausibility {
 
     /** Whether a known node can have reached this incarnation. */
     boolean isCredible(long claimed, MemberEntry entry) {
-        if (isCredible(claimed, entry.incarnation)) {
+        if (isCredible(claimed, entry.incarnation())) {
             return true;
         }
-        long known = entry.incarnation;
+        long known = entry.incarnation();
         badInput.disbelieved(
                 "incarnation",
                 entry.name,
                 () -> "incarnation " + claimed + " is too far above " + known + ", the last known one");
         return false;
+    }
+
+    /** Whether an accusation at this incarnation is neither outdated nor implausible. */
+    boolean concerns(long accused, MemberEntry entry) {
+        return accused >= entry.incarnation() && isCredible(accused, entry);
     }
 
     /** Whether the address in an alive message is in an allowed network. */

@@ -15,6 +15,7 @@ import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.ObjLongConsumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -60,7 +61,11 @@ final class Probe implements PendingAcks.Listener, Transport.SendListener {
     /** An ack is late after the probe timeout divided by this number. Most networks need a hundredth of the timeout. */
     private static final int LATE = 10;
 
-    /** The components that every {@link Probe} of a node uses. */
+    /**
+     * The components that every {@link Probe} of a node uses.
+     *
+     * @param onAnswer receives each member that has answered, and the time at which its probe began
+     */
     record Tools(
             MemberlistConfig config,
             EventLoop loop,
@@ -75,6 +80,7 @@ final class Probe implements PendingAcks.Listener, Transport.SendListener {
             StreamClient streams,
             TcpFallback tcp,
             LogLimiter limiter,
+            ObjLongConsumer<MemberEntry> onAnswer,
             Warnings warnings,
             MemberlistMetrics metrics) {}
 
@@ -125,7 +131,7 @@ final class Probe implements PendingAcks.Listener, Transport.SendListener {
     Probe(Tools tools, MemberEntry target, long intervalNanos, boolean urgent, Consumer<Probe> done) {
         this.tools = tools;
         this.target = target;
-        this.incarnation = target.incarnation;
+        this.incarnation = target.incarnation();
         this.stateAtStart = target.state();
         this.intervalNanos = intervalNanos;
         this.sequence = tools.pendingAcks().newNumber();
@@ -149,11 +155,11 @@ final class Probe implements PendingAcks.Listener, Transport.SendListener {
         begunAt = loop().nanoTime();
         tools.pendingAcks().register(sequence, this);
         Ping ping = ping();
-        InetSocketAddress to = target.address.socketAddress();
+        InetSocketAddress to = target.address().socketAddress();
         if (stateAtStart != NodeState.ALIVE && tools.config().probing().buddySystem()) {
             Suspect suspicion =
                     new Suspect(incarnation, target.name, tools.config().name());
-            if (tools.sender().sendAlone(List.of(ping, suspicion), to, target.versions, this)) {
+            if (tools.sender().sendAlone(List.of(ping, suspicion), to, target.versions(), this)) {
                 return;
             }
         }
@@ -190,7 +196,7 @@ final class Probe implements PendingAcks.Listener, Transport.SendListener {
 
     @Override
     public void acked(Ack ack) {
-        target.answeredProbeBegunAt = begunAt;
+        tools.onAnswer().accept(target, begunAt);
         if (timer != null && !othersAsked) { // the ack may arrive before the ping is reported as sent
             tools.application().pingCompleted(target.snapshot(), loop().nanoTime() - startedAt, ack.payload());
         }
@@ -232,7 +238,7 @@ final class Probe implements PendingAcks.Listener, Transport.SendListener {
         askedAt = loop().nanoTime();
         List<MemberEntry> helpers = inquiry.firstHelpers();
         for (MemberEntry helper : helpers) {
-            boolean nack = helper.versions.protocolMax() >= Versions.NACK;
+            boolean nack = helper.versions().protocolMax() >= Versions.NACK;
             expectedNacks += nack ? 1 : 0;
             unsentRequests++;
             inquiry.ask(helper, nack, requests);
@@ -266,13 +272,13 @@ final class Probe implements PendingAcks.Listener, Transport.SendListener {
 
     private void askOverTcp() {
         if (askedOverTcp
-                || target.versions.protocolMax() < Versions.TCP_PING
+                || target.versions().protocolMax() < Versions.TCP_PING
                 || !tools.tcp().allows(target.name)) {
             return;
         }
         askedOverTcp = true;
         long leftNanos = startedAt + intervalNanos - loop().nanoTime();
-        tools.streams().pingOverTcp(target.address.socketAddress(), ping(), leftNanos, this::tcpPingEnded);
+        tools.streams().pingOverTcp(target.address().socketAddress(), ping(), leftNanos, this::tcpPingEnded);
     }
 
     private void tcpPingEnded(Pinged reply) {
@@ -310,8 +316,8 @@ final class Probe implements PendingAcks.Listener, Transport.SendListener {
     /** An urgent probe takes no shortcut, because all callers of the member may be making one at this moment. */
     private void accuse(Suspect accusation) {
         boolean news = target.state() == NodeState.ALIVE
-                && target.incarnation == incarnation
-                && !(accusation.refused() && target.refusedIncarnation == incarnation);
+                && target.incarnation() == incarnation
+                && !(accusation.refused() && target.wasRefused());
         tools.membership().suspect(accusation);
         if (news && !urgent) {
             tools.shortcut().accused(accusation);
@@ -337,7 +343,7 @@ final class Probe implements PendingAcks.Listener, Transport.SendListener {
                                                     "'{}' answers over TCP but not over UDP: check that no firewall drops"
                                                             + " UDP packets to {}",
                                                     Printable.of(target.name),
-                                                    target.address)));
+                                                    target.address())));
             creditHealth();
             return;
         }

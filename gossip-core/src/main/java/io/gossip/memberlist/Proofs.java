@@ -130,19 +130,22 @@ final class Proofs {
         return first != null && second != null && !first.fingerprint().equals(second.fingerprint());
     }
 
-    /** Stores the proof of an accepted announcement. */
-    void store(MemberEntry entry, Bytes accepted) {
-        Proof proof = read(accepted);
-        Bytes chain = proof == null ? Bytes.EMPTY : chainOf(proof);
-        if (entry.name.equals(config.name()) && differInChain(entry.proof, accepted)) {
+    /** Keeps the chain of an accepted announcement, and returns the form of its proof for the table. */
+    Bytes keep(MemberEntry entry, Bytes accepted) {
+        if (entry.name.equals(config.name()) && differInChain(entry.proof(), accepted)) {
             chains.ownIsNew();
         }
-        entry.proof = accepted;
-        if (proof != null && !chain.isEmpty()) {
-            entry.proof = proof.shortForm();
-            chains.keep(proof.fingerprint(), chain);
+        Proof proof = read(accepted);
+        if (proof == null || chainOf(proof).isEmpty()) {
+            return accepted;
         }
-        mixed |= !entry.versions.has(FINGERPRINTS);
+        chains.keep(proof.fingerprint(), chainOf(proof));
+        return proof.shortForm();
+    }
+
+    /** Called when the table has a node's new proof. Notes which form that node reads. */
+    void stored(MemberEntry entry) {
+        mixed |= !entry.versions().has(FINGERPRINTS);
         if (entry.name.equals(config.name())) {
             table.entries().stream().filter(this::checksLongForm).findFirst().ifPresent(this::warnIfUnreadable);
         } else if (checksLongForm(entry)) {
@@ -151,12 +154,12 @@ final class Proofs {
     }
 
     private boolean checksLongForm(MemberEntry entry) {
-        return !entry.isGone() && !entry.proof.isEmpty() && !entry.versions.has(FINGERPRINTS);
+        return !entry.isGone() && !entry.proof().isEmpty() && !entry.versions().has(FINGERPRINTS);
     }
 
     private void warnIfUnreadable(MemberEntry reader) {
         MemberEntry self = table.get(config.name());
-        Proof own = self == null ? null : read(self.proof);
+        Proof own = self == null ? null : read(self.proof());
         if (chained == null || self == null || own == null) {
             return;
         }
@@ -230,7 +233,7 @@ final class Proofs {
     /** What this node adds to its state: its own chain, so that no member has to connect to it for that. */
     Bytes ownChain() {
         MemberEntry self = table.get(config.name());
-        Proof own = self == null ? null : read(self.proof);
+        Proof own = self == null ? null : read(self.proof());
         return own == null ? Bytes.EMPTY : chains.list(own.fingerprint());
     }
 
@@ -241,7 +244,7 @@ final class Proofs {
             return null;
         }
         MemberEntry entry = table.get(member);
-        Proof proof = entry == null ? null : read(entry.proof);
+        Proof proof = entry == null ? null : read(entry.proof());
         return chained == null || proof == null
                 ? Set.of()
                 : chained.namesIn(chainOf(proof).toArray());
@@ -264,7 +267,7 @@ final class Proofs {
             return;
         }
         mixed = theirs.nodes().stream().anyMatch(node -> needsLongForm(node.state(), node.versions()))
-                || table.entries().stream().anyMatch(entry -> needsLongForm(entry.state(), entry.versions));
+                || table.entries().stream().anyMatch(entry -> needsLongForm(entry.state(), entry.versions()));
         if (theirs.nodes().size() > 1 && theirs.nodes().stream().noneMatch(this::isSelfWithCurrentChain)) {
             chains.ownIsNew(); // to the members of that node, which gets it with this exchange
         }
@@ -285,7 +288,7 @@ final class Proofs {
 
     private boolean isSelfWithCurrentChain(PushPullNode node) {
         MemberEntry self = node.name().equals(config.name()) ? table.get(config.name()) : null;
-        return self != null && !differInChain(self.proof, node.proof());
+        return self != null && !differInChain(self.proof(), node.proof());
     }
 
     private static boolean needsLongForm(NodeState state, Versions versions) {
@@ -309,7 +312,7 @@ final class Proofs {
         if (proof == null
                 || !chainOf(proof).isEmpty()
                 || message.node().equals(config.name())
-                || (known != null && !known.isNews(message) && differInChain(known.proof, message.proof()))) {
+                || (known != null && !known.isNews(message) && differInChain(known.proof(), message.proof()))) {
             return false;
         }
         List<InetSocketAddress> sources = new ArrayList<>(2);
@@ -327,7 +330,7 @@ final class Proofs {
     /** Whether the member at an address reads fingerprints. */
     boolean readsFingerprints(InetSocketAddress address, boolean ifUnknown) {
         MemberEntry member = chained == null ? null : table.memberAt(address);
-        return member == null ? ifUnknown : member.versions.has(FINGERPRINTS);
+        return member == null ? ifUnknown : member.versions().has(FINGERPRINTS);
     }
 
     /** Whether an announcement cannot be checked before its chain has arrived. */
@@ -342,7 +345,7 @@ final class Proofs {
      * @param then receives the genuine ones, with full proofs; may be called later
      */
     void keepGenuine(List<Alive> messages, Consumer<List<Alive>> then) {
-        Batch batch = new Batch(then);
+        Check batch = new Check(then);
         for (Alive message : messages) {
             Proof proof = read(message.proof());
             if (proof == null || !proof.chain().isEmpty()) {
@@ -367,7 +370,7 @@ final class Proofs {
     }
 
     /** Announcements that are checked together. */
-    private final class Batch {
+    private final class Check {
 
         private final Consumer<List<Alive>> then;
         private final List<Alive> complete = new ArrayList<>();
@@ -375,7 +378,7 @@ final class Proofs {
         /** One for each missing chain, and one until all announcements have been added. */
         private int open = 1;
 
-        Batch(Consumer<List<Alive>> then) {
+        Check(Consumer<List<Alive>> then) {
             this.then = then;
         }
 

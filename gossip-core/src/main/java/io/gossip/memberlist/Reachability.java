@@ -45,7 +45,7 @@ final class Reachability implements PendingAcks.Listener, MemberTable.Listener {
 
     private final EventLoop loop;
     private final MemberTable table;
-    private final Membership membership;
+    private final OwnState own;
     private final PendingAcks pendingAcks;
     private final PacketSender sender;
     private final Consumer<InetSocketAddress> exchange;
@@ -70,7 +70,7 @@ final class Reachability implements PendingAcks.Listener, MemberTable.Listener {
             MemberlistConfig config,
             EventLoop loop,
             MemberTable table,
-            Membership membership,
+            OwnState own,
             PendingAcks pendingAcks,
             PacketSender sender,
             Consumer<InetSocketAddress> exchange,
@@ -78,7 +78,7 @@ final class Reachability implements PendingAcks.Listener, MemberTable.Listener {
         this.warnings = warnings;
         this.loop = loop;
         this.table = table;
-        this.membership = membership;
+        this.own = own;
         this.pendingAcks = pendingAcks;
         this.sender = sender;
         this.exchange = exchange;
@@ -157,9 +157,9 @@ final class Reachability implements PendingAcks.Listener, MemberTable.Listener {
         boolean wasWithdrawn = withdrawn;
         stop();
         if (wasWithdrawn) {
-            MemberEntry self = membership.self();
-            log.info("Other nodes reach this one at {} again", self.address);
-            membership.appear(self.address);
+            MemberEntry self = table.self();
+            log.info("Other nodes reach this one at {} again", self.address());
+            own.appear(self.address());
         }
     }
 
@@ -172,7 +172,7 @@ final class Reachability implements PendingAcks.Listener, MemberTable.Listener {
         if (accused) {
             withdraw();
         } else {
-            helpers(1).forEach(helper -> exchange.accept(helper.address.socketAddress()));
+            helpers(1).forEach(helper -> exchange.accept(helper.address().socketAddress()));
         }
     }
 
@@ -187,24 +187,24 @@ final class Reachability implements PendingAcks.Listener, MemberTable.Listener {
         number = pendingAcks.newNumber();
         pendingAcks.register(number, this);
         asking = true;
-        MemberEntry self = membership.self();
-        IndirectPing question = new IndirectPing(number, self.address, self.name, true, null, self.name);
+        MemberEntry self = table.self();
+        IndirectPing question = new IndirectPing(number, self.address(), self.name, true, null, self.name);
         List<MemberEntry> helpers = helpers(QUESTIONS);
         for (int i = 0; i < QUESTIONS && !helpers.isEmpty(); i++) {
             MemberEntry helper = helpers.get(i % helpers.size());
             sender.sendAlone(
-                    List.of(question), helper.address.socketAddress(), helper.versions, PacketSender.NO_LISTENER);
+                    List.of(question), helper.address().socketAddress(), helper.versions(), PacketSender.NO_LISTENER);
         }
     }
 
     private List<MemberEntry> helpers(int count) {
-        MemberEntry self = membership.self();
+        MemberEntry self = table.self();
         return table.select(count, entry -> entry != self && entry.state() == NodeState.ALIVE);
     }
 
     private void withdraw() {
         withdrawn = true;
-        Address address = membership.self().address;
+        Address address = table.self().address();
         if (told == null || !told.equals(address)) {
             told = address;
             log.warn(
@@ -217,6 +217,6 @@ final class Reachability implements PendingAcks.Listener, MemberTable.Listener {
                                     + " publish its port for UDP and TCP",
                             address));
         }
-        membership.withdraw();
+        own.withdraw();
     }
 }

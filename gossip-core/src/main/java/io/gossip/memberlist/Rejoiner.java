@@ -300,11 +300,11 @@ final class Rejoiner implements MemberTable.Listener {
             return;
         }
         boolean isSplit = entry.state() == NodeState.DEAD
-                && lost.failed(SeedAddress.of(entry.name, entry.address), loop.calendarTime(), table.memberCount());
-        boolean wasSeed = seedMembers.remove(entry.address.socketAddress());
+                && lost.failed(SeedAddress.of(entry.name, entry.address()), loop.calendarTime(), table.memberCount());
+        boolean wasSeed = seedMembers.remove(entry.address().socketAddress());
         if (wasSeed && goneSeeds.size() < MAX_CONTACTED) {
-            goneSeeds.add(entry.address.socketAddress());
-            paused.remove(entry.address.socketAddress());
+            goneSeeds.add(entry.address().socketAddress());
+            paused.remove(entry.address().socketAddress());
         }
         if (wasSeed || entry.state() == NodeState.DEAD || alone()) {
             hurry();

@@ -28,7 +28,7 @@ final class Relocation {
     private final EventLoop loop;
     private final OwnAddress ownAddress;
     private final MemberTable table;
-    private final Membership membership;
+    private final OwnState own;
     private final Reachability reachability;
     private final long leaveNanos;
     private final boolean seeksOthers;
@@ -41,12 +41,12 @@ final class Relocation {
             EventLoop loop,
             OwnAddress ownAddress,
             MemberTable table,
-            Membership membership,
+            OwnState own,
             Reachability reachability) {
         this.loop = loop;
         this.ownAddress = ownAddress;
         this.table = table;
-        this.membership = membership;
+        this.own = own;
         this.reachability = reachability;
         this.seeksOthers = config.rejoin().seeds().stream()
                 .anyMatch(seed -> !SeedAddress.parse(seed, ANY_PORT).isLoopback());
@@ -83,27 +83,27 @@ final class Relocation {
     }
 
     private void review() {
-        ownAddress.review(membership.self().address, this::reviewed);
+        ownAddress.review(table.self().address(), this::reviewed);
     }
 
     private void reviewed(Address address) {
-        if (stopped || membership.hasLeft()) {
+        if (stopped || own.hasLeft()) {
             return;
         }
-        Address before = membership.self().address;
+        Address before = table.self().address();
         if (address.equals(before)) {
             next = loop.schedule(REVIEW_NANOS, this::review);
             return;
         }
         log.info("The address of this machine has changed: moving from {} to {}", before, address);
         reachability.stop();
-        boolean known = table.size() > 1 && !membership.isWithdrawn();
+        boolean known = table.size() > 1 && !own.isWithdrawn();
         if (known) {
-            membership.withdraw();
+            own.withdraw();
         }
         next = loop.schedule(known ? leaveNanos : 0, () -> {
             next = loop.schedule(REVIEW_NANOS, this::review);
-            membership.appear(address);
+            own.appear(address);
             reachability.moved();
             moved.run();
         });

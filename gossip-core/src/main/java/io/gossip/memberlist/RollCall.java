@@ -164,7 +164,7 @@ final class RollCall {
             await(Math.max(waitNanos, probing.interval().toNanos() - waitNanos), () -> end(false));
             IndirectPing request = new IndirectPing(sequence, callee.address, callee.name, false, null, config.name());
             for (MemberEntry helper : table.select(probing.indirectChecks(), this::mayHelp)) {
-                sender.send(request, helper.address.socketAddress(), PacketSender.NO_LISTENER);
+                sender.send(request, helper.address().socketAddress(), PacketSender.NO_LISTENER);
             }
             if (tcp.allows(callee.name)) {
                 streams.get().pingOverTcp(callee.address.socketAddress(), question(), waitNanos, this::streamEnded);

@@ -68,9 +68,9 @@ final class SecondOpinion {
     }
 
     private void send(MemberEntry asked, MemberEntry suspect, String accuser) {
-        Suspect suspicion = new Suspect(suspect.incarnation, suspect.name, accuser);
+        Suspect suspicion = new Suspect(suspect.incarnation(), suspect.name, accuser);
         Ping ping = new Ping(pendingAcks.newNumber(), asked.name, null, config.name());
         sender.sendAlone(
-                List.of(suspicion, ping), asked.address.socketAddress(), asked.versions, PacketSender.NO_LISTENER);
+                List.of(suspicion, ping), asked.address().socketAddress(), asked.versions(), PacketSender.NO_LISTENER);
     }
 }

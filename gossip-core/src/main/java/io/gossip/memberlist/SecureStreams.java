@@ -84,7 +84,7 @@ final class SecureStreams {
             return transport.hasCertificate();
         }
         MemberEntry member = members.apply(to);
-        return member != null && member.versions.readsTls();
+        return member != null && member.versions().readsTls();
     }
 
     /**
@@ -102,7 +102,9 @@ final class SecureStreams {
     void connect(InetSocketAddress to, boolean tls, long timeoutNanos, ConnectionHandler handler) {
         if (tls && transport.hasQuic()) {
             MemberEntry member = members.apply(to);
-            if (member == null ? config.verifyIncoming() && isCertificateRequired() : member.versions.readsQuic()) {
+            if (member == null
+                    ? config.verifyIncoming() && isCertificateRequired()
+                    : member.versions().readsQuic()) {
                 new StreamRace(
                                 loop,
                                 (nanos, attempt) -> transport.connectSecurely(to, nanos, attempt),

@@ -59,7 +59,10 @@ final class Shortcut {
         for (MemberEntry member : table.entries()) {
             if (member.state() == NodeState.ALIVE && !member.name.equals(config.name())) {
                 sender.sendAlone(
-                        List.of(message), member.address.socketAddress(), member.versions, PacketSender.NO_LISTENER);
+                        List.of(message),
+                        member.address().socketAddress(),
+                        member.versions(),
+                        PacketSender.NO_LISTENER);
             }
         }
     }

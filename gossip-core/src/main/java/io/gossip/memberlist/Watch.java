@@ -89,12 +89,16 @@ final class Watch implements WatchStream.Listener {
 
     private volatile boolean open;
 
+    /** When the last probe began that the member has answered; initially, when the member became known. */
+    long answeredProbeBegunAt;
+
     Watch(Tools tools, MemberEntry member) {
+        this.answeredProbeBegunAt = member.knownSince;
         this.tools = tools;
         this.node = tools.probing();
         this.loop = node.loop();
         this.member = member;
-        this.address = member.address;
+        this.address = member.address();
         this.paidOffAt = loop.nanoTime();
     }
 
@@ -244,7 +248,7 @@ final class Watch implements WatchStream.Listener {
             if (raised) {
                 Ping ping = new Ping(sequence, member.name, null, node.config().name());
                 node.sender()
-                        .sendAlone(List.of(ping), address.socketAddress(), member.versions, PacketSender.NO_LISTENER);
+                        .sendAlone(List.of(ping), address.socketAddress(), member.versions(), PacketSender.NO_LISTENER);
             }
         }
 
@@ -311,7 +315,7 @@ final class Watch implements WatchStream.Listener {
         }
 
         private void keepPinging() {
-            if (member.answeredProbeBegunAt - since > 0) { // through a helper, perhaps
+            if (answeredProbeBegunAt - since > 0) { // through a helper, perhaps
                 answered();
                 return;
             }

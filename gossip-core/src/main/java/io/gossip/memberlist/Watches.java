@@ -101,6 +101,15 @@ final class Watches implements ProcessWatch {
         }
     }
 
+    /** Called when a member has answered a probe. */
+    void answered(MemberEntry member, long probeBegunAt) {
+        Called called = names.get(member.name);
+        Watch watch = called == null ? null : called.watch;
+        if (watch != null) {
+            watch.answeredProbeBegunAt = probeBegunAt;
+        }
+    }
+
     void stop() {
         stopped = true;
         if (heartbeat != null) {
@@ -133,7 +142,7 @@ final class Watches implements ProcessWatch {
         Watch watch = called.watch;
         if (stopped || member == null || !canBeWatched(member)) {
             endWatch(called);
-        } else if (watch != null && watch.isAt(member.address)) {
+        } else if (watch != null && watch.isAt(member.address())) {
             watch.heardOf();
         } else {
             endWatch(called);
@@ -146,7 +155,7 @@ final class Watches implements ProcessWatch {
     private boolean canBeWatched(MemberEntry member) {
         return !member.isGone()
                 && !member.name.equals(node.config().name())
-                && member.versions.has(Capability.HELD_STREAMS);
+                && member.versions().has(Capability.HELD_STREAMS);
     }
 
     private void forget(Called called) {

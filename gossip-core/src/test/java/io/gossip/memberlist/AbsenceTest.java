@@ -74,7 +74,7 @@ class AbsenceTest {
     @Test
     void gossipFromBeforeALongPauseIsNeitherBelievedNorPassedOn() {
         rig.virtualLoop.pause();
-        rig.membership.alive(alive("d", 1));
+        rig.intake.alive(alive("d", 1));
         b.tells(alive("e", 1));
         rig.time.advance(Duration.ofMinutes(5));
         b.heard.clear();

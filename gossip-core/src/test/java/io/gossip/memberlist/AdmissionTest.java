@@ -21,45 +21,26 @@ class AdmissionTest {
 
     private static final Duration LONGER_THAN_A_SUSPICION = Duration.ofSeconds(10);
 
-    private final Rig rig = new Rig(settings -> settings.streamTimeout(Duration.ofMinutes(2))); // a timeout of 30 s
     private final List<Runnable> questions = new ArrayList<>();
     private final List<String> refused = new ArrayList<>();
-    private final Membership membership = new Membership(
-            rig.config,
-            rig.loop,
-            rig.table,
-            rig.news,
-            rig.ports,
-            new Application(
-                    CompositeDelegate.none().withAlive(node -> !refused.contains(node.name())),
-                    MemberlistNode.NOBODY,
-                    new SlowCalls(),
-                    rig.config,
-                    rig.loop,
-                    rig.badInput,
-                    rig.metrics),
-            rig.health,
-            new Plausibility(rig.config.admission(), rig.table, rig.badInput),
-            new SecondOpinion(rig.config, rig.table, rig.health, rig.pendingAcks, rig.sender),
-            new Shortcut(rig.config, rig.loop, rig.table, rig.sender, () -> false),
-            new Claims(rig.config, rig.loop, rig.table, rig.sender, rig.parts.rollCall),
-            rig.parts.hearsay,
-            () -> false,
-            rig.warnings,
-            rig.metrics,
-            rig.config.versions(),
-            rig.membership.proofs());
+    private final Rig rig = new Rig(
+            settings -> settings.streamTimeout(Duration.ofMinutes(2)), // a timeout of 30 s
+            delegates -> delegates.withAlive(node -> !refused.contains(node.name())),
+            new SlowCalls());
+    private final Intake intake = rig.intake;
 
     private int merged;
 
     @BeforeEach
     void bIsAMember() {
         rig.peer("b");
+        answer();
+        rig.parts.reachability.stop();
     }
 
     @Test
     void updatesThatNeedNoConsentDoNotWaitForOthers() {
-        membership.suspect(suspect("b", 1, "d"));
+        intake.suspect(suspect("b", 1, "d"));
         merge(known("c", 1, NodeState.ALIVE), known("b", 2, NodeState.ALIVE));
         assertThat(rig.state("b")).isEqualTo(NodeState.ALIVE);
         assertThat(rig.table.get("c")).isNull();
@@ -71,11 +52,11 @@ class AdmissionTest {
 
     @Test
     void suspectIsNotDeclaredDeadWhileAPushPullAsksAboutIt() {
-        membership.suspect(suspect("b", 1, "d"));
+        intake.suspect(suspect("b", 1, "d"));
         merge(knownWithMeta("b", 2, "new"));
         rig.time.advance(LONGER_THAN_A_SUSPICION);
         assertThat(rig.state("b")).isEqualTo(NodeState.SUSPECT);
-        assertThat(membership.suspicions())
+        assertThat(rig.membership.suspicions())
                 .extracting(Inspection.RunningSuspicion::undecided)
                 .containsExactly(true);
         answer();
@@ -86,7 +67,8 @@ class AdmissionTest {
     @Test
     void questionsMeanwhileStillNameTheAccuser() {
         Peer c = rig.peer("c");
-        membership.suspect(suspect("b", 1, "d"));
+        answer();
+        intake.suspect(suspect("b", 1, "d"));
         merge(knownWithMeta("b", 2, "new"));
         rig.time.advance(LONGER_THAN_A_SUSPICION);
         assertThat(c.heard(Suspect.class))
@@ -98,7 +80,7 @@ class AdmissionTest {
     @Test
     void suspectThatIsRefusedInTheEndHasNotRefuted() {
         refused.add("b");
-        membership.suspect(suspect("b", 1, "d"));
+        intake.suspect(suspect("b", 1, "d"));
         merge(knownWithMeta("b", 2, "new"));
         answer();
         assertThat(merged).isOne();
@@ -108,8 +90,8 @@ class AdmissionTest {
 
     @Test
     void suspectIsNotDeclaredDeadBeforeTheLastAnswer() {
-        membership.suspect(suspect("b", 1, "d"));
-        membership.alive(alive("b", 2, "new"));
+        intake.suspect(suspect("b", 1, "d"));
+        intake.alive(alive("b", 2, "new"));
         merge(knownWithMeta("b", 3, "newer"));
         refused.add("b");
         questions.remove(0).run();
@@ -124,8 +106,8 @@ class AdmissionTest {
     @Test
     void newsByGossipWaitsForTheAnswerToAPushPull() {
         merge(knownWithMeta("b", 2, "new"));
-        membership.alive(alive("b", 3, "newer"));
-        membership.alive(alive("b", 4, "newest"));
+        intake.alive(alive("b", 3, "newer"));
+        intake.alive(alive("b", 4, "newest"));
         assertThat(questions).hasSize(1);
         answer();
         assertThat(rig.incarnation("b")).isEqualTo(2);
@@ -137,8 +119,8 @@ class AdmissionTest {
 
     @Test
     void newsThatAPushPullBringsTooIsAskedAboutOnce() {
-        membership.alive(alive("b", 2, "new"));
-        membership.alive(alive("b", 3, "newer"));
+        intake.alive(alive("b", 2, "new"));
+        intake.alive(alive("b", 3, "newer"));
         merge(knownWithMeta("b", 3, "newer"));
         answer();
         assertThat(questions).isEmpty();
@@ -147,11 +129,11 @@ class AdmissionTest {
 
     @Test
     void announcementOlderThanAnAccusationOfAGoneNodeIsNotAskedAbout() {
-        membership.dead(Say.dead("b", 1, "c"));
-        membership.dead(Say.dead("b", 4, "c"));
-        membership.alive(alive("b", 4));
+        intake.dead(Say.dead("b", 1, "c"));
+        intake.dead(Say.dead("b", 4, "c"));
+        intake.alive(alive("b", 4));
         assertThat(questions).isEmpty();
-        membership.alive(alive("b", 5));
+        intake.alive(alive("b", 5));
         assertThat(questions).hasSize(1);
     }
 
@@ -163,7 +145,7 @@ class AdmissionTest {
     }
 
     private void merge(PushPullNode... remote) {
-        membership.merge(List.of(remote), () -> merged++);
+        intake.merge(List.of(remote), () -> merged++);
     }
 
     private static PushPullNode knownWithMeta(String node, long incarnation, String meta) {

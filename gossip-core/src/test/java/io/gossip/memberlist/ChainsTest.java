@@ -36,7 +36,7 @@ class ChainsTest {
     @Test
     void chainsOfMembersAreKeptAndOthersForgotten() {
         rig.peer("b");
-        proofs.store(rig.entry("b"), identities.prove(Say.alive("b", 1)));
+        rig.entry("b").proof(proofs.keep(rig.entry("b"), identities.prove(Say.alive("b", 1))));
         List<Bytes> others = IntStream.rangeClosed(1, 3 * Chains.MAX_SPARE)
                 .mapToObj(i -> chain(i, 40))
                 .toList();
@@ -134,8 +134,9 @@ class ChainsTest {
         for (int i = 0; i < 20_000; i++) {
             Bytes proof = mutated(forms.get(i % 3), random);
             proofs.keepGenuine(List.of(Say.alive("b", 2).with(proof)), genuine::addAll);
-            proofs.store(rig.entry("c"), proof);
-            assertThat(proofs.inForm(rig.entry("c").proof, random.nextBoolean()).length())
+            rig.entry("c").proof(proofs.keep(rig.entry("c"), proof));
+            assertThat(proofs.inForm(rig.entry("c").proof(), random.nextBoolean())
+                            .length())
                     .isLessThanOrEqualTo(Alive.MAX_PROOF_BYTES);
         }
         assertThat(genuine).isEmpty();

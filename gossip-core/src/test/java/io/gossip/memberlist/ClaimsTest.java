@@ -24,12 +24,12 @@ class ClaimsTest {
         rig.peer("b");
         Peer successor = claim(true);
         rig.advanceMillis(999);
-        assertThat(rig.entry("b").address).isEqualTo(addressOf("b"));
+        assertThat(rig.entry("b").address()).isEqualTo(addressOf("b"));
         rig.advanceMillis(1);
-        assertThat(rig.entry("b").address).isEqualTo(successor.address);
+        assertThat(rig.entry("b").address()).isEqualTo(successor.address);
         assertThat(rig.state("b")).isEqualTo(NodeState.ALIVE);
         assertThat(successor.heard(Suspect.class)).contains(Say.suspect("b", 1, "a"));
-        assertThat(successor.heard(Alive.class)).contains(rig.membership.ownAnnouncement());
+        assertThat(successor.heard(Alive.class)).contains(rig.table.self().announcement());
         assertThat(rig.news()).noneMatch(Dead.class::isInstance);
     }
 
@@ -71,9 +71,9 @@ class ClaimsTest {
         rig.peer("b");
         claim(true);
         rig.advanceMillis(19_900);
-        assertThat(rig.entry("b").address).isEqualTo(addressOf("b"));
+        assertThat(rig.entry("b").address()).isEqualTo(addressOf("b"));
         rig.advanceMillis(100);
-        assertThat(rig.entry("b").address).isEqualTo(addressOf("z"));
+        assertThat(rig.entry("b").address()).isEqualTo(addressOf("z"));
     }
 
     @Test
@@ -97,6 +97,6 @@ class ClaimsTest {
 
     private void assertKeepsItsName() {
         rig.time.advance(Duration.ofMinutes(1));
-        assertThat(rig.entry("b").address).isEqualTo(addressOf("b"));
+        assertThat(rig.entry("b").address()).isEqualTo(addressOf("b"));
     }
 }

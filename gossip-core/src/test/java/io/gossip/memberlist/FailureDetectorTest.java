@@ -61,7 +61,7 @@ class FailureDetectorTest {
         List<Peer> silent = rig.peers("b", "c", "d", "e", "f", "g", "h", "i", "j");
         silent.forEach(peer -> peer.on(Ping.class, ping -> {
             probed.add(peer.name);
-            rig.membership.alive(alive(peer.name, rig.incarnation(peer.name) + 1));
+            rig.intake.alive(alive(peer.name, rig.incarnation(peer.name) + 1));
         }));
         rig.health.adjust(7);
         rig.failureDetector.start(0);
@@ -92,8 +92,8 @@ class FailureDetectorTest {
     @Test
     void probesNeitherItselfNorDepartedNodes() {
         healthy("b", "c", "d");
-        rig.membership.dead(dead("b", 1, "c"));
-        rig.membership.dead(left("c", 1));
+        rig.intake.dead(dead("b", 1, "c"));
+        rig.intake.dead(left("c", 1));
         rig.failureDetector.start(0);
         rig.advanceMillis(9999);
         assertThat(probed).hasSize(10).containsOnly("d");
@@ -132,7 +132,7 @@ class FailureDetectorTest {
     @Test
     void probesSuspects() {
         healthy("b");
-        rig.membership.suspect(Say.suspect("b", 1, "c"));
+        rig.intake.suspect(Say.suspect("b", 1, "c"));
         rig.failureDetector.start(0);
         rig.time.runUntilIdle();
         assertThat(probed).containsExactly("b");
@@ -152,7 +152,7 @@ class FailureDetectorTest {
     @Test
     void silentlyForgetsDepartedNodesAtTheEndOfAPass() {
         healthy("b", "c");
-        rig.membership.dead(dead("b", 1, "c"));
+        rig.intake.dead(dead("b", 1, "c"));
         rig.forget();
         rig.failureDetector.start(0);
         rig.advanceMillis(30_000);
@@ -166,7 +166,7 @@ class FailureDetectorTest {
     @Test
     void remembersMembersThatLeftForTwoPushPulls() {
         healthy("b", "c");
-        rig.membership.dead(left("b", 1));
+        rig.intake.dead(left("b", 1));
         rig.failureDetector.start(0);
         rig.advanceMillis(60_000);
         assertThat(rig.state("b")).isEqualTo(NodeState.LEFT);
@@ -178,9 +178,9 @@ class FailureDetectorTest {
     void aNodeThatLeftLongAgoRemembersItself() {
         healthy("b");
         rig.failureDetector.start(0);
-        rig.membership.leave(() -> {});
+        rig.own.leave(() -> {});
         rig.time.advance(Duration.ofMinutes(2));
-        assertThat(rig.membership.self().state()).isEqualTo(NodeState.LEFT);
+        assertThat(rig.table.self().state()).isEqualTo(NodeState.LEFT);
         assertThat(probed).as("it goes on to probe").hasSizeGreaterThan(115);
     }
 

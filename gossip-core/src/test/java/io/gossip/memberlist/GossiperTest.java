@@ -148,7 +148,7 @@ class GossiperTest {
     @Test
     void tellsSuspectsToo() {
         Peer b = rig.peer("b");
-        rig.membership.suspect(suspect("b", 1, "c"));
+        rig.intake.suspect(suspect("b", 1, "c"));
         rig.advanceMillis(1000);
         assertThat(b.heard(Message.Suspect.class)).isNotEmpty();
     }
@@ -156,7 +156,7 @@ class GossiperTest {
     @Test
     void tellsDeadMembersForAWhileSoThatLiveOnesLearnOfIt() {
         Peer b = rig.peer("b");
-        rig.membership.dead(dead("b", 1, "c"));
+        rig.intake.dead(dead("b", 1, "c"));
         rig.time.runUntilIdle();
         assertThat(b.heard(Message.Dead.class)).containsExactly(dead("b", 1, "c"));
         rig.time.advance(Duration.ofSeconds(30));
@@ -195,7 +195,7 @@ class GossiperTest {
     @Test
     void aPieceThatFillsThePacketGoesWithoutTheName() {
         Peer b = rig.peer("b");
-        rig.membership.dead(dead("b", 1, "c"));
+        rig.intake.dead(dead("b", 1, "c"));
         quiet();
         int longest = PacketSender.longestBroadcast(rig.config.gossip().packetSize(), rig.packets);
         tell("x".repeat(longest - 1));
@@ -206,7 +206,7 @@ class GossiperTest {
     @Test
     void neverTellsMembersThatHaveLeft() {
         Peer b = rig.peer("b");
-        rig.membership.dead(left("b", 1));
+        rig.intake.dead(left("b", 1));
         rig.advanceMillis(1000);
         assertThat(b.heard).isEmpty();
     }
@@ -226,7 +226,7 @@ class GossiperTest {
         rig.advanceMillis(1000);
         assertThat(rig.loop.waitingTimers()).isZero();
         Peer b = rig.stranger("b");
-        rig.membership.alive(alive("b", 1));
+        rig.intake.alive(alive("b", 1));
         rig.advanceMillis(1000);
         assertThat(b.heard(User.class)).contains(new User(Say.text("news")));
     }
@@ -239,7 +239,7 @@ class GossiperTest {
         BroadcastQueue queue = rig.addQueue();
         queue.add(Say.text("told"), () -> finished.add("told"));
         rig.time.runUntilIdle();
-        rig.membership.dead(left("b", 1));
+        rig.intake.dead(left("b", 1));
         queue.add(Say.text("untold"), () -> finished.add("untold"));
         rig.advanceMillis(1000);
         assertThat(finished).containsExactly("told");
@@ -253,8 +253,8 @@ class GossiperTest {
         quiet();
         tell("a round just now");
         rig.time.runUntilIdle();
-        rig.membership.leave(() -> finished.add("left"));
-        rig.membership.dead(left("b", 1));
+        rig.own.leave(() -> finished.add("left"));
+        rig.intake.dead(left("b", 1));
         rig.advanceMillis(66);
         assertThat(finished).isEmpty();
         rig.advanceMillis(1);
@@ -371,8 +371,8 @@ class GossiperTest {
         rig.advanceMillis(9_999);
         assertThat(rig.metrics.queueLengths).isEmpty();
         rig.advanceMillis(1);
-        rig.membership.alive(alive("b", 1));
-        rig.membership.alive(alive("c", 1));
+        rig.intake.alive(alive("b", 1));
+        rig.intake.alive(alive("c", 1));
         rig.advanceMillis(10_000);
         assertThat(rig.metrics.queueLengths).containsExactly(0, 2);
         rig.gossiper.stop();

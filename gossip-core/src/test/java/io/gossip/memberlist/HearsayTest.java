@@ -53,7 +53,7 @@ class HearsayTest {
     @Test
     void aMemberThatLeftIsNotRevivedAtAnEarlierAddress() {
         rig.peer("c");
-        rig.membership.dead(Say.left("c", 1));
+        rig.intake.dead(Say.left("c", 1));
         merge(known("b", 1, ALIVE), at("c", "10.0.9.3"));
         rig.advanceMillis(1000);
         assertThat(rig.state("c")).isEqualTo(NodeState.LEFT);
@@ -123,7 +123,7 @@ class HearsayTest {
         rig.time.advance(Duration.ofMinutes(1));
         rig.peer("d");
         merge(known("a", 1, ALIVE), known("b", 1, ALIVE));
-        rig.membership.alive(alive("c", 2));
+        rig.intake.alive(alive("c", 2));
         rig.advanceMillis(2000);
         assertThat(rig.table.count(ALIVE)).isEqualTo(4);
     }

@@ -4,6 +4,7 @@ import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gossip.internal.Capability;
 import io.gossip.internal.ProcessWatch;
 import io.gossip.runtime.Subscription;
 import io.gossip.virtual.DirectDispatcher;
@@ -63,7 +64,7 @@ class ManyCallersTest {
         net.setLatency(ofMillis(1));
         net.setJitter(ofMillis(1));
         NodeParts member = start("popular", popular, tls);
-        List<Alive> members = new ArrayList<>(List.of(member.membership.ownAnnouncement()));
+        List<Alive> members = new ArrayList<>(List.of(member.table.self().announcement()));
         for (int i = 0; i < KNOWN; i++) {
             Address elsewhere = Address.of(VirtualNetwork.address("10.0.0.3", 1_000 + i));
             members.add(new Alive(1, "member-" + i, elsewhere, Bytes.EMPTY, Say.VERSIONS));
@@ -132,8 +133,8 @@ class ManyCallersTest {
                 MemberlistMetrics.NONE);
         transport.eventLoop().run(() -> {
             transport.start(parts);
-            parts.membership.offerHeldStreams();
-            parts.membership.announce(parts.address, Bytes.EMPTY, () -> {});
+            parts.own.offer(Capability.HELD_STREAMS);
+            parts.own.announce(parts.address, Bytes.EMPTY, () -> {});
         });
         return parts;
     }

@@ -85,8 +85,8 @@ class MassFailureTest {
 
     @Test
     void stopsWithTheNode() {
-        rig.membership.suspect(Say.suspect(successors.get(18).name, 1, "z"));
-        rig.membership.suspect(Say.suspect(successors.get(19).name, 1, "z"));
+        rig.intake.suspect(Say.suspect(successors.get(18).name, 1, "z"));
+        rig.intake.suspect(Say.suspect(successors.get(19).name, 1, "z"));
         rig.advanceMillis(1);
         search.stop();
         rig.advanceMillis(15_000);
@@ -102,7 +102,7 @@ class MassFailureTest {
     /** Takes a second. */
     private void suspect(int... positions) {
         IntStream.of(positions)
-                .forEach(position -> rig.membership.suspect(Say.suspect(successors.get(position).name, 1, "z")));
+                .forEach(position -> rig.intake.suspect(Say.suspect(successors.get(position).name, 1, "z")));
         rig.advanceMillis(1000);
     }
 

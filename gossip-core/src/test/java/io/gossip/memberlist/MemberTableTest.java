@@ -23,7 +23,7 @@ class MemberTableTest {
     private static final long SECOND = Duration.ofSeconds(1).toNanos();
 
     private final RecordedMetrics metrics = new RecordedMetrics();
-    private final MemberTable table = new MemberTable(new SplittableRandom(1), metrics);
+    private final MemberTable table = new MemberTable("a", new SplittableRandom(1), metrics);
     private final MemberEntry self = new MemberEntry("a", Say.addressOf("a"), Bytes.EMPTY, Say.VERSIONS, START);
 
     @Test
@@ -39,23 +39,23 @@ class MemberTableTest {
         table.changeState(self, NodeState.ALIVE, START);
         assertThat(table.memberAt(Say.addressOf("b").socketAddress())).isNull();
         MemberEntry b = add("b", NodeState.ALIVE);
-        assertThat(table.memberAt(b.address.socketAddress())).isSameAs(b);
+        assertThat(table.memberAt(b.address().socketAddress())).isSameAs(b);
         table.changeAddress(b, Say.addressOf("c"));
         assertThat(table.memberAt(Say.addressOf("b").socketAddress())).isNull();
-        assertThat(table.memberAt(b.address.socketAddress())).isSameAs(b);
+        assertThat(table.memberAt(b.address().socketAddress())).isSameAs(b);
         table.changeState(b, NodeState.DEAD, START);
-        assertThat(table.memberAt(b.address.socketAddress())).isNull();
+        assertThat(table.memberAt(b.address().socketAddress())).isNull();
     }
 
     @Test
     void findsTheMemberThatIsLeftAtASharedAddress() {
         MemberEntry old = add("b", NodeState.ALIVE);
-        assertThat(table.memberAt(old.address.socketAddress())).isSameAs(old);
+        assertThat(table.memberAt(old.address().socketAddress())).isSameAs(old);
         MemberEntry successor = add("c", NodeState.ALIVE);
-        table.changeAddress(successor, old.address);
-        assertThat(table.memberAt(old.address.socketAddress())).isSameAs(successor);
+        table.changeAddress(successor, old.address());
+        assertThat(table.memberAt(old.address().socketAddress())).isSameAs(successor);
         table.changeState(successor, NodeState.LEFT, START);
-        assertThat(table.memberAt(old.address.socketAddress())).isSameAs(old);
+        assertThat(table.memberAt(old.address().socketAddress())).isSameAs(old);
     }
 
     @Test
@@ -83,7 +83,7 @@ class MemberTableTest {
         table.changeState(entry("c"), NodeState.SUSPECT, START);
         assertThat(metrics.nodes)
                 .isEqualTo(Map.of(NodeState.ALIVE, 0, NodeState.SUSPECT, 1, NodeState.DEAD, 0, NodeState.LEFT, 1));
-        table.reap(self, SECOND, SECOND, START + 2 * SECOND);
+        table.reap(SECOND, SECOND, START + 2 * SECOND);
         assertThat(metrics.nodes).containsEntry(NodeState.LEFT, 0);
     }
 
@@ -106,7 +106,7 @@ class MemberTableTest {
     void insertsAtARandomPlace() {
         Integer[] places = Collections.nCopies(10, 0).toArray(Integer[]::new);
         for (int seed = 0; seed < 5000; seed++) {
-            MemberTable table = new MemberTable(new SplittableRandom(seed), metrics);
+            MemberTable table = new MemberTable("a", new SplittableRandom(seed), metrics);
             for (int i = 0; i < 10; i++) {
                 table.add(new MemberEntry("n" + i, Say.addressOf("b"), Bytes.EMPTY, Say.VERSIONS, START));
             }
@@ -134,9 +134,9 @@ class MemberTableTest {
             names = {"DEAD", "LEFT"})
     void forgetsNodesThatHaveBeenGoneForLongerThanAsked(NodeState gone) {
         add("b", gone);
-        table.reap(self, 30 * SECOND, 30 * SECOND, START + 30 * SECOND);
+        table.reap(30 * SECOND, 30 * SECOND, START + 30 * SECOND);
         assertThat(table.get("b")).as("not yet longer").isNotNull();
-        table.reap(self, 30 * SECOND, 30 * SECOND, START + 30 * SECOND + 1);
+        table.reap(30 * SECOND, 30 * SECOND, START + 30 * SECOND + 1);
         assertThat(table.get("b")).isNull();
         assertThat(table.size()).isZero();
         assertThat(table.count(gone)).isZero();
@@ -146,9 +146,9 @@ class MemberTableTest {
     void mayRememberNodesThatLeftForLonger() {
         add("b", NodeState.DEAD);
         add("c", NodeState.LEFT);
-        table.reap(self, SECOND, 2 * SECOND, START + 2 * SECOND);
+        table.reap(SECOND, 2 * SECOND, START + 2 * SECOND);
         assertThat(table.entries()).extracting(entry -> entry.name).containsExactly("c");
-        table.reap(self, SECOND, 2 * SECOND, START + 2 * SECOND + 1);
+        table.reap(SECOND, 2 * SECOND, START + 2 * SECOND + 1);
         assertThat(table.entries()).isEmpty();
     }
 
@@ -158,7 +158,7 @@ class MemberTableTest {
             names = {"ALIVE", "SUSPECT"})
     void neverForgetsAMember(NodeState state) {
         add("b", state);
-        table.reap(self, 0, 0, START + 1_000_000 * SECOND);
+        table.reap(0, 0, START + 1_000_000 * SECOND);
         assertThat(table.get("b")).isNotNull();
         assertThat(table.count(state)).isEqualTo(1);
     }
@@ -167,7 +167,7 @@ class MemberTableTest {
     void neverForgetsItself() {
         table.add(self);
         table.changeState(self, NodeState.LEFT, START);
-        table.reap(self, 0, 0, START + 1_000_000 * SECOND);
+        table.reap(0, 0, START + 1_000_000 * SECOND);
         assertThat(table.get("a")).isSameAs(self);
     }
 

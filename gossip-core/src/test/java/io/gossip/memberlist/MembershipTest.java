@@ -40,21 +40,19 @@ class MembershipTest {
     private static final Address ELSEWHERE = Say.address("10.9.9.9", 7946);
 
     private Rig rig = new Rig();
-    private Membership membership = rig.membership;
 
     private void use(Rig other) {
         rig = other;
-        membership = other.membership;
     }
 
     /** Brings "b", known at incarnation 1, into a state. */
     private void bIs(NodeState state) {
-        membership.alive(alive("b", 1));
+        rig.intake.alive(alive("b", 1));
         switch (state) {
             case ALIVE -> {}
-            case SUSPECT -> membership.suspect(suspect("b", 1, "c"));
-            case DEAD -> membership.dead(dead("b", 1, "c"));
-            case LEFT -> membership.dead(left("b", 1));
+            case SUSPECT -> rig.intake.suspect(suspect("b", 1, "c"));
+            case DEAD -> rig.intake.dead(dead("b", 1, "c"));
+            case LEFT -> rig.intake.dead(left("b", 1));
         }
         assertThat(rig.state("b")).isEqualTo(state);
         rig.forget();
@@ -71,7 +69,7 @@ class MembershipTest {
         @Test
         void unknownNodeJoins() {
             Alive message = new Alive(7, "b", addressOf("b"), Say.text("web"), new Versions(2, 4, 3, 1, 1, 1));
-            membership.alive(message);
+            rig.intake.alive(message);
             assertThat(rig.application.events).singleElement().satisfies(event -> {
                 assertThat(event.kind()).isEqualTo("joined");
                 assertThat(event.node())
@@ -85,7 +83,7 @@ class MembershipTest {
 
         @Test
         void unknownNodeWithIncarnationZeroIsIgnored() {
-            membership.alive(alive("b", 0));
+            rig.intake.alive(alive("b", 0));
             assertThat(rig.table.get("b")).isNull();
             expectNothingHappened();
         }
@@ -93,27 +91,27 @@ class MembershipTest {
         @ParameterizedTest
         @ValueSource(longs = {0, 4, 5})
         void itTakesAHigherIncarnationThanIsKnown(long incarnation) {
-            membership.alive(alive("b", 5));
+            rig.intake.alive(alive("b", 5));
             rig.forget();
-            membership.alive(alive("b", incarnation, "new meta"));
+            rig.intake.alive(alive("b", incarnation, "new meta"));
             assertThat(rig.incarnation("b")).isEqualTo(5);
-            assertThat(rig.entry("b").meta.isEmpty()).isTrue();
+            assertThat(rig.entry("b").meta().isEmpty()).isTrue();
             expectNothingHappened();
         }
 
         @Test
         void newMetaIsAnUpdateAndPassedOn() {
             bIs(NodeState.ALIVE);
-            membership.alive(alive("b", 2, "new"));
+            rig.intake.alive(alive("b", 2, "new"));
             assertThat(rig.application.takeEvents()).containsExactly("updated b");
-            assertThat(rig.entry("b").meta).isEqualTo(Say.text("new"));
+            assertThat(rig.entry("b").meta()).isEqualTo(Say.text("new"));
             assertThat(rig.news()).containsExactly(alive("b", 2, "new"));
         }
 
         @Test
         void unchangedMetadataIsPassedOnWithoutAnUpdate() {
             bIs(NodeState.ALIVE);
-            membership.alive(alive("b", 2));
+            rig.intake.alive(alive("b", 2));
             assertThat(rig.application.takeEvents()).isEmpty();
             assertThat(rig.incarnation("b")).isEqualTo(2);
             assertThat(rig.news()).containsExactly(alive("b", 2));
@@ -122,14 +120,14 @@ class MembershipTest {
         @Test
         void newVersionsAreAdopted() {
             bIs(NodeState.ALIVE);
-            membership.alive(alive("b", 2, new Versions(1, 4, 3, 0, 0, 0)));
-            assertThat(rig.entry("b").versions).isEqualTo(new Versions(1, 4, 3, 0, 0, 0));
+            rig.intake.alive(alive("b", 2, new Versions(1, 4, 3, 0, 0, 0)));
+            assertThat(rig.entry("b").versions()).isEqualTo(new Versions(1, 4, 3, 0, 0, 0));
         }
 
         @Test
         void aSuspectIsAliveAgainWithoutAnEventAndForGood() {
             bIs(NodeState.SUSPECT);
-            membership.alive(alive("b", 2));
+            rig.intake.alive(alive("b", 2));
             assertThat(rig.state("b")).isEqualTo(NodeState.ALIVE);
             assertThat(rig.news()).containsExactly(alive("b", 2));
             rig.time.advance(Duration.ofHours(1));
@@ -140,14 +138,14 @@ class MembershipTest {
         @Test
         void aSuspectWithNewMetaIsUpdated() {
             bIs(NodeState.SUSPECT);
-            membership.alive(alive("b", 2, "new"));
+            rig.intake.alive(alive("b", 2, "new"));
             assertThat(rig.application.takeEvents()).containsExactly("updated b");
         }
 
         @Test
         void staleNewsDoesNotClearASuspect() {
             bIs(NodeState.SUSPECT);
-            membership.alive(alive("b", 1));
+            rig.intake.alive(alive("b", 1));
             assertThat(rig.state("b")).isEqualTo(NodeState.SUSPECT);
             rig.time.advance(Duration.ofSeconds(25));
             assertThat(rig.state("b")).isEqualTo(NodeState.DEAD);
@@ -159,10 +157,10 @@ class MembershipTest {
                 names = {"DEAD", "LEFT"})
         void goneNodeJoinsAgainOnlyWithAHigherIncarnation(NodeState gone) {
             bIs(gone);
-            membership.alive(alive("b", 1));
+            rig.intake.alive(alive("b", 1));
             assertThat(rig.state("b")).isEqualTo(gone);
             expectNothingHappened();
-            membership.alive(alive("b", 2, "meta is no second event"));
+            rig.intake.alive(alive("b", 2, "meta is no second event"));
             assertThat(rig.state("b")).isEqualTo(NodeState.ALIVE);
             assertThat(rig.application.takeEvents()).containsExactly("joined b");
         }
@@ -170,48 +168,48 @@ class MembershipTest {
         @ParameterizedTest(name = "{0} to {1}")
         @CsvSource({"0, 5", "1, 0", "0, 0", "3, 2"})
         void versionsThatMakeNoSenseAreIgnored(int min, int max) {
-            membership.alive(alive("b", 1, new Versions(min, max, 2, 0, 0, 0)));
+            rig.intake.alive(alive("b", 1, new Versions(min, max, 2, 0, 0, 0)));
             assertThat(rig.table.get("b")).isNull();
             bIs(NodeState.ALIVE);
-            membership.alive(alive("b", 2, new Versions(min, max, 2, 0, 0, 0)));
+            rig.intake.alive(alive("b", 2, new Versions(min, max, 2, 0, 0, 0)));
             assertThat(rig.incarnation("b")).isEqualTo(1);
             expectNothingHappened();
         }
 
         @Test
         void missingPortDefaultsToOurs() {
-            membership.alive(alive("b", 1, Say.address("10.0.0.2", 0)));
-            assertThat(rig.entry("b").address).isEqualTo(addressOf("b"));
+            rig.intake.alive(alive("b", 1, Say.address("10.0.0.2", 0)));
+            assertThat(rig.entry("b").address()).isEqualTo(addressOf("b"));
             assertThat(rig.news()).containsExactly(alive("b", 1));
         }
 
         @Test
         void incarnationsAreUnsigned() {
-            membership.alive(alive("b", 1));
-            membership.alive(alive("b", 0x8000_0000L));
+            rig.intake.alive(alive("b", 1));
+            rig.intake.alive(alive("b", 0x8000_0000L));
             assertThat(rig.incarnation("b")).isEqualTo(0x8000_0000L);
-            membership.alive(alive("b", 0x7FFF_FFFFL));
+            rig.intake.alive(alive("b", 0x7FFF_FFFFL));
             assertThat(rig.incarnation("b")).isEqualTo(0x8000_0000L);
-            rig.entry("b").incarnation = HIGHEST - 1;
-            membership.alive(alive("b", HIGHEST));
+            rig.entry("b").incarnation(HIGHEST - 1);
+            rig.intake.alive(alive("b", HIGHEST));
             assertThat(rig.incarnation("b")).isEqualTo(HIGHEST);
         }
 
         @Test
         void newsOfOneNodeReplacesOlderNewsOfIt() {
-            membership.alive(alive("b", 1));
-            membership.alive(alive("c", 1));
-            membership.alive(alive("b", 2));
-            membership.suspect(suspect("b", 2, "c"));
+            rig.intake.alive(alive("b", 1));
+            rig.intake.alive(alive("c", 1));
+            rig.intake.alive(alive("b", 2));
+            rig.intake.suspect(suspect("b", 2, "c"));
             assertThat(rig.news()).containsExactlyInAnyOrder(alive("c", 1), suspect("b", 2, "c"));
         }
 
         @Test
         void itIsCountedIfItPassedAllChecks() {
             int before = rig.metrics.alive;
-            membership.alive(alive("b", 1));
-            membership.alive(alive("b", 1));
-            membership.alive(alive("b", 2));
+            rig.intake.alive(alive("b", 1));
+            rig.intake.alive(alive("b", 1));
+            rig.intake.alive(alive("b", 2));
             assertThat(rig.metrics.alive - before).isEqualTo(2);
         }
     }
@@ -225,32 +223,32 @@ class MembershipTest {
                 names = {"ALIVE", "SUSPECT", "DEAD"})
         void itIsAConflictUnlessTheOwnerHasLeft(NodeState state) {
             bIs(state);
-            membership.alive(alive("b", 9, ELSEWHERE));
+            rig.intake.alive(alive("b", 9, ELSEWHERE));
             assertThat(rig.application.conflicts).containsExactly("b: 10.0.0.2:7946 is claimed by 10.9.9.9:7946");
             assertThat(rig.state("b")).isEqualTo(state);
             assertThat(rig.incarnation("b")).isEqualTo(1);
-            assertThat(rig.entry("b").address).isEqualTo(addressOf("b"));
+            assertThat(rig.entry("b").address()).isEqualTo(addressOf("b"));
             expectNothingHappened();
         }
 
         @Test
         void anotherPortIsAnotherAddress() {
             bIs(NodeState.ALIVE);
-            membership.alive(alive("b", 2, Say.address("10.0.0.2", 7947)));
+            rig.intake.alive(alive("b", 2, Say.address("10.0.0.2", 7947)));
             assertThat(rig.application.conflicts).hasSize(1);
         }
 
         @Test
         void theOtherFormOfTheSameIpIsAnotherAddress() {
             bIs(NodeState.ALIVE);
-            membership.alive(alive("b", 2, Say.mapped(addressOf("b"))));
+            rig.intake.alive(alive("b", 2, Say.mapped(addressOf("b"))));
             assertThat(rig.application.conflicts).hasSize(1);
             assertThat(rig.incarnation("b")).isEqualTo(1);
         }
 
         @Test
         void ownNameIsNotDefended() {
-            membership.alive(alive("a", 9, ELSEWHERE));
+            rig.intake.alive(alive("a", 9, ELSEWHERE));
             assertThat(rig.application.conflicts).containsExactly("a: 10.0.0.1:7946 is claimed by 10.9.9.9:7946");
             assertThat(rig.incarnation("a")).isEqualTo(1);
             assertThat(rig.health.score()).isZero();
@@ -260,12 +258,12 @@ class MembershipTest {
         @ParameterizedTest
         @ValueSource(longs = {1, 5, 6, 7})
         void theNameOfANodeThatLeftIsFreeAtAnyIncarnation(long incarnation) {
-            membership.alive(alive("b", 6));
-            membership.dead(left("b", 6));
+            rig.intake.alive(alive("b", 6));
+            rig.intake.dead(left("b", 6));
             rig.forget();
-            membership.alive(alive("b", incarnation, ELSEWHERE));
+            rig.intake.alive(alive("b", incarnation, ELSEWHERE));
             assertThat(rig.state("b")).isEqualTo(NodeState.ALIVE);
-            assertThat(rig.entry("b").address).isEqualTo(ELSEWHERE);
+            assertThat(rig.entry("b").address()).isEqualTo(ELSEWHERE);
             assertThat(rig.incarnation("b")).isEqualTo(incarnation);
             assertThat(rig.application.takeEvents()).containsExactly("joined b");
             assertThat(rig.news()).containsExactly(alive("b", incarnation, ELSEWHERE));
@@ -277,12 +275,12 @@ class MembershipTest {
             use(new Rig(settings -> settings.deadNodeReclaim(Duration.ofSeconds(30))));
             bIs(NodeState.DEAD);
             rig.time.advance(Duration.ofSeconds(30));
-            membership.alive(alive("b", 1, ELSEWHERE));
+            rig.intake.alive(alive("b", 1, ELSEWHERE));
             assertThat(rig.application.conflicts).hasSize(1);
             rig.time.advance(Duration.ofNanos(1));
-            membership.alive(alive("b", 1, ELSEWHERE));
+            rig.intake.alive(alive("b", 1, ELSEWHERE));
             assertThat(rig.state("b")).isEqualTo(NodeState.ALIVE);
-            assertThat(rig.entry("b").address).isEqualTo(ELSEWHERE);
+            assertThat(rig.entry("b").address()).isEqualTo(ELSEWHERE);
             assertThat(rig.application.takeEvents()).containsExactly("joined b");
         }
 
@@ -291,39 +289,39 @@ class MembershipTest {
             use(new Rig(settings -> settings.deadNodeReclaim(Duration.ZERO)));
             bIs(NodeState.DEAD);
             rig.time.advance(Duration.ofDays(1));
-            membership.alive(alive("b", 2, ELSEWHERE));
+            rig.intake.alive(alive("b", 2, ELSEWHERE));
             assertThat(rig.application.conflicts).hasSize(1);
         }
 
         @Test
         void theNewcomerGetsTheNameASecondAfterTheOldInstanceIsDead() {
             bIs(NodeState.ALIVE);
-            membership.alive(alive("b", 2, ELSEWHERE));
-            membership.dead(dead("b", 1, "c"));
+            rig.intake.alive(alive("b", 2, ELSEWHERE));
+            rig.intake.dead(dead("b", 1, "c"));
             rig.time.advance(Duration.ofSeconds(1));
             assertThat(rig.state("b")).isEqualTo(NodeState.DEAD);
             rig.time.advance(Duration.ofNanos(1));
             assertThat(rig.state("b")).isEqualTo(NodeState.ALIVE);
-            assertThat(rig.entry("b").address).isEqualTo(ELSEWHERE);
+            assertThat(rig.entry("b").address()).isEqualTo(ELSEWHERE);
         }
 
         @Test
         void claimFromLongBeforeTheDeathDoesNotCount() {
             bIs(NodeState.ALIVE);
-            membership.alive(alive("b", 2, ELSEWHERE));
+            rig.intake.alive(alive("b", 2, ELSEWHERE));
             rig.time.advance(Duration.ofMinutes(5));
-            membership.dead(dead("b", 1, "c"));
+            rig.intake.dead(dead("b", 1, "c"));
             rig.time.advance(Duration.ofSeconds(2));
             assertThat(rig.state("b")).isEqualTo(NodeState.DEAD);
-            membership.alive(alive("b", 2, ELSEWHERE));
-            assertThat(rig.entry("b").address).isEqualTo(ELSEWHERE);
+            rig.intake.alive(alive("b", 2, ELSEWHERE));
+            assertThat(rig.entry("b").address()).isEqualTo(ELSEWHERE);
         }
 
         @Test
         void newInstanceIsToldToRefuteAccusationsAgainstTheOldOne() {
             bIs(NodeState.DEAD);
-            membership.dead(dead("b", 6, "c"));
-            membership.alive(alive("b", 1, ELSEWHERE));
+            rig.intake.dead(dead("b", 6, "c"));
+            rig.intake.alive(alive("b", 1, ELSEWHERE));
             rig.transport.sent.clear();
             rig.time.advance(Duration.ofSeconds(1).plusNanos(1));
             assertThat(rig.state("b")).isEqualTo(NodeState.DEAD);
@@ -331,19 +329,19 @@ class MembershipTest {
                     .filteredOn(packet -> packet.to().equals(ELSEWHERE.socketAddress()))
                     .singleElement()
                     .satisfies(packet -> assertThat(rig.open(packet.bytes())).containsExactly(suspect("b", 6, "a")));
-            membership.alive(alive("b", 7, ELSEWHERE));
+            rig.intake.alive(alive("b", 7, ELSEWHERE));
             assertThat(rig.state("b")).isEqualTo(NodeState.ALIVE);
         }
 
         @Test
         void oldInstanceKeepsItsNameIfItRefutesInTime() {
             bIs(NodeState.ALIVE);
-            membership.alive(alive("b", 2, ELSEWHERE));
-            membership.dead(dead("b", 1, "c"));
-            membership.alive(alive("b", 2));
+            rig.intake.alive(alive("b", 2, ELSEWHERE));
+            rig.intake.dead(dead("b", 1, "c"));
+            rig.intake.alive(alive("b", 2));
             rig.time.advance(Duration.ofMinutes(1));
             assertThat(rig.state("b")).isEqualTo(NodeState.ALIVE);
-            assertThat(rig.entry("b").address).isEqualTo(addressOf("b"));
+            assertThat(rig.entry("b").address()).isEqualTo(addressOf("b"));
         }
     }
 
@@ -352,7 +350,7 @@ class MembershipTest {
 
         @Test
         void isIgnoredAsAPredecessorAtThisAddress() {
-            membership.alive(alive("b", 1, addressOf("a")));
+            rig.intake.alive(alive("b", 1, addressOf("a")));
             assertThat(rig.table.get("b")).isNull();
             expectNothingHappened();
         }
@@ -360,10 +358,10 @@ class MembershipTest {
         @Test
         void logsAPeerThatAnnouncesTheSameAddress() {
             try (RecordedLog log = new RecordedLog()) {
-                membership.merge(List.of(told("old", addressOf("a")), told("c", addressOf("c"))), () -> {});
-                assertThat(log.messagesOf("Membership")).noneMatch(line -> line.contains("advertise"));
-                membership.merge(List.of(told("b", addressOf("a")), told("a", addressOf("a"))), () -> {});
-                assertThat(log.messagesOf("Membership"))
+                rig.intake.merge(List.of(told("old", addressOf("a")), told("c", addressOf("c"))), () -> {});
+                assertThat(log.messagesOf("OwnState")).noneMatch(line -> line.contains("advertise"));
+                rig.intake.merge(List.of(told("b", addressOf("a")), told("a", addressOf("a"))), () -> {});
+                assertThat(log.messagesOf("OwnState"))
                         .filteredOn(line -> line.contains("gossip.advertise-address"))
                         .singleElement()
                         .asString()
@@ -382,7 +380,7 @@ class MembershipTest {
         @Test
         void itIsSuspectWithoutAnEventAndTheSuspicionIsPassedOnAsRaised() {
             bIs(NodeState.ALIVE);
-            membership.suspect(suspect("b", 1, "c"));
+            rig.intake.suspect(suspect("b", 1, "c"));
             assertThat(rig.state("b")).isEqualTo(NodeState.SUSPECT);
             assertThat(rig.application.takeEvents()).isEmpty();
             assertThat(rig.news()).containsExactly(suspect("b", 1, "c"));
@@ -392,26 +390,26 @@ class MembershipTest {
         @Test
         void higherIncarnationIsAdopted() {
             bIs(NodeState.ALIVE);
-            membership.suspect(suspect("b", 5, "c"));
+            rig.intake.suspect(suspect("b", 5, "c"));
             assertThat(rig.incarnation("b")).isEqualTo(5);
-            membership.alive(alive("b", 5));
+            rig.intake.alive(alive("b", 5));
             assertThat(rig.state("b")).isEqualTo(NodeState.SUSPECT);
-            membership.alive(alive("b", 6));
+            rig.intake.alive(alive("b", 6));
             assertThat(rig.state("b")).isEqualTo(NodeState.ALIVE);
         }
 
         @Test
         void aLowerIncarnationIsIgnored() {
-            membership.alive(alive("b", 5));
+            rig.intake.alive(alive("b", 5));
             rig.forget();
-            membership.suspect(suspect("b", 4, "c"));
+            rig.intake.suspect(suspect("b", 4, "c"));
             assertThat(rig.state("b")).isEqualTo(NodeState.ALIVE);
             expectNothingHappened();
         }
 
         @Test
         void unknownNodeStaysUnknown() {
-            membership.suspect(suspect("b", 1, "c"));
+            rig.intake.suspect(suspect("b", 1, "c"));
             assertThat(rig.table.get("b")).isNull();
             expectNothingHappened();
         }
@@ -422,7 +420,7 @@ class MembershipTest {
                 names = {"DEAD", "LEFT"})
         void goneNodeStaysGone(NodeState gone) {
             bIs(gone);
-            membership.suspect(suspect("b", 9, "c"));
+            rig.intake.suspect(suspect("b", 9, "c"));
             assertThat(rig.state("b")).isEqualTo(gone);
             assertThat(rig.incarnation("b")).isEqualTo(1);
             expectNothingHappened();
@@ -444,11 +442,11 @@ class MembershipTest {
         @Test
         void confirmationsShortenItsTime() {
             for (String name : List.of("c", "d", "e")) {
-                membership.alive(alive(name, 1));
+                rig.intake.alive(alive(name, 1));
             }
             bIs(NodeState.SUSPECT);
-            membership.suspect(suspect("b", 1, "d"));
-            membership.suspect(suspect("b", 1, "e"));
+            rig.intake.suspect(suspect("b", 1, "d"));
+            rig.intake.suspect(suspect("b", 1, "e"));
             rig.time.advance(Duration.ofMillis(3999));
             assertThat(rig.state("b")).isEqualTo(NodeState.SUSPECT);
             rig.time.advance(Duration.ofMillis(1));
@@ -459,7 +457,7 @@ class MembershipTest {
         @Test
         void unconfirmedSuspicionRunsItsFullTimeAndIsReported() {
             for (String name : List.of("c", "d", "e")) {
-                membership.alive(alive(name, 1));
+                rig.intake.alive(alive(name, 1));
             }
             bIs(NodeState.SUSPECT);
             rig.time.advance(Duration.ofMillis(23_999));
@@ -472,20 +470,20 @@ class MembershipTest {
         @Test
         void eachConfirmationIsPassedOnOnceUpToTheExpectedNumber() {
             for (String name : List.of("c", "d", "e", "f")) {
-                membership.alive(alive(name, 1));
+                rig.intake.alive(alive(name, 1));
             }
             bIs(NodeState.SUSPECT);
-            membership.suspect(suspect("b", 1, "c"));
+            rig.intake.suspect(suspect("b", 1, "c"));
             assertThat(rig.news()).as("the first suspector again").isEmpty();
-            membership.suspect(suspect("b", 1, "d"));
+            rig.intake.suspect(suspect("b", 1, "d"));
             assertThat(rig.news()).containsExactly(suspect("b", 1, "d"));
             rig.forget();
-            membership.suspect(suspect("b", 1, "d"));
+            rig.intake.suspect(suspect("b", 1, "d"));
             assertThat(rig.news()).as("the same again").isEmpty();
-            membership.suspect(suspect("b", 1, "e"));
+            rig.intake.suspect(suspect("b", 1, "e"));
             assertThat(rig.news()).containsExactly(suspect("b", 1, "e"));
             rig.forget();
-            membership.suspect(suspect("b", 1, "f"));
+            rig.intake.suspect(suspect("b", 1, "f"));
             assertThat(rig.news()).as("one more than needed").isEmpty();
         }
 
@@ -493,47 +491,47 @@ class MembershipTest {
         void ifItsHostRefusesConnectionsItIsAvoidedAndItsTimeDoesNotRun() {
             bIs(NodeState.ALIVE);
             Suspect refusal = new Suspect(1, "b", "c", true);
-            membership.suspect(refusal);
-            membership.suspect(new Suspect(1, "b", "d", true));
+            rig.intake.suspect(refusal);
+            rig.intake.suspect(new Suspect(1, "b", "d", true));
             assertThat(rig.application.takeEvents()).containsExactly("refused b");
             assertThat(rig.news()).containsExactly(refusal);
             assertThat(rig.state("b")).isEqualTo(NodeState.ALIVE);
-            assertThat(membership.suspicions()).isEmpty();
+            assertThat(rig.membership.suspicions()).isEmpty();
         }
 
         @Test
         void aRefusalThatNoSilenceFollowsIsForgottenAndCountsOnceForEachIncarnation() {
             bIs(NodeState.ALIVE);
-            membership.suspect(new Suspect(1, "b", "c", true));
+            rig.intake.suspect(new Suspect(1, "b", "c", true));
             rig.advanceMillis(4000);
-            membership.suspect(new Suspect(1, "b", "c", true));
+            rig.intake.suspect(new Suspect(1, "b", "c", true));
             assertThat(rig.application.takeEvents()).containsExactly("refused b");
             assertThat(rig.application.reannounced).containsExactly("b@1");
-            membership.alive(alive("b", 2));
-            membership.suspect(new Suspect(2, "b", "c", true));
+            rig.intake.alive(alive("b", 2));
+            rig.intake.suspect(new Suspect(2, "b", "c", true));
             assertThat(rig.application.takeEvents()).containsExactly("refused b");
         }
 
         @Test
         void aRefusalOfAnotherIncarnationOrOfThisNodeIsIgnored() {
             bIs(NodeState.ALIVE);
-            membership.suspect(new Suspect(2, "b", "c", true));
-            membership.suspect(new Suspect(1, "a", "c", true));
+            rig.intake.suspect(new Suspect(2, "b", "c", true));
+            rig.intake.suspect(new Suspect(1, "a", "c", true));
             expectNothingHappened();
         }
 
         @Test
         void suspicionOfALaterIncarnationRestartsTheTimeout() {
-            List.of("c", "d", "e").forEach(name -> membership.alive(alive(name, 1)));
+            List.of("c", "d", "e").forEach(name -> rig.intake.alive(alive(name, 1)));
             bIs(NodeState.SUSPECT);
-            membership.suspect(suspect("b", 1, "d"));
+            rig.intake.suspect(suspect("b", 1, "d"));
             rig.time.advance(Duration.ofSeconds(5));
             rig.forget();
 
-            membership.suspect(suspect("b", 2, "e"));
+            rig.intake.suspect(suspect("b", 2, "e"));
             assertThat(rig.incarnation("b")).isEqualTo(2);
             assertThat(rig.news()).containsExactly(suspect("b", 2, "e"));
-            assertThat(membership.suspicions())
+            assertThat(rig.membership.suspicions())
                     .containsExactly(
                             new Inspection.RunningSuspicion("b", rig.loop.nanoTime(), 24_000_000_000L, 0, 2, false));
         }
@@ -541,9 +539,9 @@ class MembershipTest {
         @Test
         void withoutRefinementALaterIncarnationConfirmsTheExistingSuspicion() {
             rig = new Rig(settings -> settings.without(Refinement.LATER_SUSPICION_IS_NEW));
-            List.of("b", "c", "d", "e").forEach(name -> rig.membership.alive(alive(name, 1)));
-            rig.membership.suspect(suspect("b", 1, "c"));
-            rig.membership.suspect(suspect("b", 2, "e"));
+            List.of("b", "c", "d", "e").forEach(name -> rig.intake.alive(alive(name, 1)));
+            rig.intake.suspect(suspect("b", 1, "c"));
+            rig.intake.suspect(suspect("b", 2, "e"));
             assertThat(rig.incarnation("b")).isEqualTo(1);
             assertThat(rig.membership.suspicions())
                     .extracting(Inspection.RunningSuspicion::confirmations)
@@ -552,39 +550,39 @@ class MembershipTest {
 
         @Test
         void confirmationsOfAnEarlierIncarnationNoLongerCount() {
-            List.of("c", "d", "e").forEach(name -> membership.alive(alive(name, 1)));
+            List.of("c", "d", "e").forEach(name -> rig.intake.alive(alive(name, 1)));
             bIs(NodeState.SUSPECT);
-            membership.suspect(suspect("b", 2, "e"));
+            rig.intake.suspect(suspect("b", 2, "e"));
             rig.forget();
 
-            membership.alive(alive("b", 2));
-            membership.suspect(suspect("b", 1, "d"));
-            membership.dead(dead("b", 1, "d"));
+            rig.intake.alive(alive("b", 2));
+            rig.intake.suspect(suspect("b", 1, "d"));
+            rig.intake.dead(dead("b", 1, "d"));
             expectNothingHappened();
-            membership.alive(alive("b", 3));
+            rig.intake.alive(alive("b", 3));
             assertThat(rig.state("b")).isEqualTo(NodeState.ALIVE);
         }
 
         @Test
         void oldSuspicionIsNotAConfirmation() {
             for (String name : List.of("c", "d", "e")) {
-                membership.alive(alive(name, 1));
+                rig.intake.alive(alive(name, 1));
             }
-            membership.alive(alive("b", 4));
-            membership.suspect(suspect("b", 4, "c"));
+            rig.intake.alive(alive("b", 4));
+            rig.intake.suspect(suspect("b", 4, "c"));
             rig.forget();
-            membership.suspect(suspect("b", 3, "d"));
+            rig.intake.suspect(suspect("b", 3, "d"));
             expectNothingHappened();
         }
 
         @Test
         void onlyAliveMembersAreWaitedFor() {
             for (String name : List.of("c", "d", "e", "f")) {
-                membership.alive(alive(name, 1));
+                rig.intake.alive(alive(name, 1));
             }
-            membership.dead(left("d", 1));
-            membership.dead(dead("e", 1, "c"));
-            membership.suspect(suspect("f", 1, "c"));
+            rig.intake.dead(left("d", 1));
+            rig.intake.dead(dead("e", 1, "c"));
+            rig.intake.suspect(suspect("f", 1, "c"));
             // Alive are a, b and c: no two nodes are left to confirm c's suspicion of b.
             bIs(NodeState.SUSPECT);
             rig.time.advance(Duration.ofSeconds(4));
@@ -594,8 +592,8 @@ class MembershipTest {
         @Test
         void theTimeGrowsWithAllNodesKnown() {
             for (int i = 0; i < 98; i++) {
-                membership.alive(new Alive(1, "n" + i, Say.address("10.0.1." + i, 1), Bytes.EMPTY, Say.VERSIONS));
-                membership.dead(left("n" + i, 1));
+                rig.intake.alive(new Alive(1, "n" + i, Say.address("10.0.1." + i, 1), Bytes.EMPTY, Say.VERSIONS));
+                rig.intake.dead(left("n" + i, 1));
             }
             bIs(NodeState.SUSPECT);
             rig.time.advance(Duration.ofMillis(7999));
@@ -609,7 +607,7 @@ class MembershipTest {
             bIs(NodeState.SUSPECT);
             rig.virtualLoop.pause();
             rig.time.advance(Duration.ofSeconds(10));
-            membership.extendSuspicions(Duration.ofSeconds(10).toNanos());
+            rig.membership.extendSuspicions(Duration.ofSeconds(10).toNanos());
             rig.virtualLoop.resume();
             rig.time.advance(Duration.ofMillis(3_999));
             assertThat(rig.state("b")).isEqualTo(NodeState.SUSPECT);
@@ -621,8 +619,8 @@ class MembershipTest {
         void aSecondSuspicionAfterARefutationHasItsOwnTime() {
             bIs(NodeState.SUSPECT);
             rig.time.advance(Duration.ofSeconds(3));
-            membership.alive(alive("b", 2));
-            membership.suspect(suspect("b", 2, "c"));
+            rig.intake.alive(alive("b", 2));
+            rig.intake.suspect(suspect("b", 2, "c"));
             rig.time.advance(Duration.ofMillis(3999));
             assertThat(rig.state("b")).isEqualTo(NodeState.SUSPECT);
             rig.time.advance(Duration.ofMillis(1));
@@ -639,7 +637,7 @@ class MembershipTest {
                 names = {"ALIVE", "SUSPECT"})
         void aMemberIsDead(NodeState member) {
             bIs(member);
-            membership.dead(dead("b", 1, "c"));
+            rig.intake.dead(dead("b", 1, "c"));
             assertThat(rig.state("b")).isEqualTo(NodeState.DEAD);
             assertThat(rig.application.takeEvents()).containsExactly("left b DEAD");
             assertThat(rig.news()).containsExactly(dead("b", 1, "c"));
@@ -652,7 +650,7 @@ class MembershipTest {
                 names = {"ALIVE", "SUSPECT"})
         void nodeThatReportsItselfHasLeft(NodeState member) {
             bIs(member);
-            membership.dead(left("b", 1));
+            rig.intake.dead(left("b", 1));
             assertThat(rig.state("b")).isEqualTo(NodeState.LEFT);
             assertThat(rig.application.takeEvents()).containsExactly("left b LEFT");
             assertThat(rig.news()).containsExactly(left("b", 1));
@@ -661,7 +659,7 @@ class MembershipTest {
         @Test
         void theEventTellsTheStateAndTheIncarnation() {
             bIs(NodeState.ALIVE);
-            membership.dead(dead("b", 4, "c"));
+            rig.intake.dead(dead("b", 4, "c"));
             Node node = rig.application.events.get(0).node();
             assertThat(node.state()).isEqualTo(NodeState.DEAD);
             assertThat(node.incarnation()).isEqualTo(4);
@@ -669,18 +667,18 @@ class MembershipTest {
 
         @Test
         void aLowerIncarnationIsIgnored() {
-            membership.alive(alive("b", 5));
+            rig.intake.alive(alive("b", 5));
             rig.forget();
-            membership.dead(dead("b", 4, "c"));
-            membership.dead(left("b", 4));
+            rig.intake.dead(dead("b", 4, "c"));
+            rig.intake.dead(left("b", 4));
             assertThat(rig.state("b")).isEqualTo(NodeState.ALIVE);
             expectNothingHappened();
         }
 
         @Test
         void unknownNodeStaysUnknown() {
-            membership.dead(dead("b", 1, "c"));
-            membership.dead(left("b", 1));
+            rig.intake.dead(dead("b", 1, "c"));
+            rig.intake.dead(left("b", 1));
             assertThat(rig.table.get("b")).isNull();
             expectNothingHappened();
         }
@@ -691,8 +689,8 @@ class MembershipTest {
                 names = {"DEAD", "LEFT"})
         void goneNodeKeepsItsState(NodeState gone) {
             bIs(gone);
-            membership.dead(dead("b", 7, "c"));
-            membership.dead(left("b", 8));
+            rig.intake.dead(dead("b", 7, "c"));
+            rig.intake.dead(left("b", 8));
             assertThat(rig.state("b")).isEqualTo(gone);
             assertThat(rig.incarnation("b")).isEqualTo(1);
             expectNothingHappened();
@@ -701,10 +699,10 @@ class MembershipTest {
         @Test
         void itsSuspicionEnds() {
             for (String name : List.of("c", "d", "e")) {
-                membership.alive(alive(name, 1));
+                rig.intake.alive(alive(name, 1));
             }
             bIs(NodeState.SUSPECT);
-            membership.dead(left("b", 1));
+            rig.intake.dead(left("b", 1));
             rig.forget();
             rig.time.advance(Duration.ofHours(1));
             assertThat(rig.state("b")).isEqualTo(NodeState.LEFT);
@@ -754,22 +752,22 @@ class MembershipTest {
     })
     void movesFromStateToStateAsTheTableSays(String before, String input, String after, String event) {
         if (!before.equals("unknown")) {
-            membership.alive(alive("b", 5));
+            rig.intake.alive(alive("b", 5));
             switch (NodeState.valueOf(before)) {
                 case ALIVE -> {}
-                case SUSPECT -> membership.suspect(suspect("b", 5, "c"));
-                case DEAD -> membership.dead(dead("b", 5, "c"));
-                case LEFT -> membership.dead(left("b", 5));
+                case SUSPECT -> rig.intake.suspect(suspect("b", 5, "c"));
+                case DEAD -> rig.intake.dead(dead("b", 5, "c"));
+                case LEFT -> rig.intake.dead(left("b", 5));
             }
         }
         rig.forget();
         String[] words = input.split(" ", -1);
         long incarnation = words.length > 1 ? Long.parseLong(words[1]) : 0;
         switch (words[0]) {
-            case "alive" -> membership.alive(alive("b", incarnation, words.length > 2 ? words[2] : ""));
-            case "suspect" -> membership.suspect(suspect("b", incarnation, "d"));
-            case "dead" -> membership.dead(dead("b", incarnation, "d"));
-            case "left" -> membership.dead(left("b", incarnation));
+            case "alive" -> rig.intake.alive(alive("b", incarnation, words.length > 2 ? words[2] : ""));
+            case "suspect" -> rig.intake.suspect(suspect("b", incarnation, "d"));
+            case "dead" -> rig.intake.dead(dead("b", incarnation, "d"));
+            case "left" -> rig.intake.dead(left("b", incarnation));
             default -> rig.time.advance(Duration.ofSeconds(25));
         }
         MemberEntry entry = rig.table.get("b");
@@ -786,41 +784,41 @@ class MembershipTest {
                 names = {"DEAD", "LEFT"})
         void anAnnouncementThatComesLateDoesNotBringItBack(NodeState gone) {
             bIs(gone);
-            membership.dead(dead("b", 4, "c"));
-            membership.alive(alive("b", 2));
-            membership.alive(alive("b", 4));
+            rig.intake.dead(dead("b", 4, "c"));
+            rig.intake.alive(alive("b", 2));
+            rig.intake.alive(alive("b", 4));
             assertThat(rig.state("b")).isEqualTo(gone);
             assertThat(rig.incarnation("b")).isEqualTo(1);
             expectNothingHappened();
-            membership.alive(alive("b", 5));
+            rig.intake.alive(alive("b", 5));
             assertThat(rig.state("b")).isEqualTo(NodeState.ALIVE);
         }
 
         @Test
         void aSuspicionCountsAsMuchAsADeath() {
             bIs(NodeState.DEAD);
-            membership.suspect(suspect("b", 4, "c"));
-            membership.alive(alive("b", 4));
+            rig.intake.suspect(suspect("b", 4, "c"));
+            rig.intake.alive(alive("b", 4));
             assertThat(rig.state("b")).isEqualTo(NodeState.DEAD);
         }
 
         @Test
         void olderAccusationsDoNotReplaceANewerOne() {
             bIs(NodeState.DEAD);
-            membership.dead(dead("b", 4, "c"));
-            membership.suspect(suspect("b", 2, "c"));
-            membership.dead(dead("b", 3, "c"));
-            membership.alive(alive("b", 4));
+            rig.intake.dead(dead("b", 4, "c"));
+            rig.intake.suspect(suspect("b", 2, "c"));
+            rig.intake.dead(dead("b", 3, "c"));
+            rig.intake.alive(alive("b", 4));
             assertThat(rig.state("b")).isEqualTo(NodeState.DEAD);
         }
 
         @Test
         void theOldAccusationIsForgottenOnceItIsBack() {
             bIs(NodeState.LEFT);
-            membership.suspect(suspect("b", 9, "c"));
-            membership.alive(alive("b", 1, ELSEWHERE)); // another node, with its own incarnations
-            membership.dead(dead("b", 1, "c"));
-            membership.alive(alive("b", 2, ELSEWHERE));
+            rig.intake.suspect(suspect("b", 9, "c"));
+            rig.intake.alive(alive("b", 1, ELSEWHERE)); // another node, with its own incarnations
+            rig.intake.dead(dead("b", 1, "c"));
+            rig.intake.alive(alive("b", 2, ELSEWHERE));
             assertThat(rig.state("b")).isEqualTo(NodeState.ALIVE);
         }
     }
@@ -830,7 +828,7 @@ class MembershipTest {
 
         @Test
         void echoOfItsOwnAnnouncementIsIgnored() {
-            membership.alive(alive("a", 1));
+            rig.intake.alive(alive("a", 1));
             assertThat(rig.incarnation("a")).isEqualTo(1);
             assertThat(rig.health.score()).isZero();
             expectNothingHappened();
@@ -838,38 +836,38 @@ class MembershipTest {
 
         @Test
         void oldAnnouncementIsIgnored() {
-            membership.suspect(suspect("a", 1, "b"));
+            rig.intake.suspect(suspect("a", 1, "b"));
             rig.forget();
-            membership.alive(alive("a", 1, "old meta"));
+            rig.intake.alive(alive("a", 1, "old meta"));
             assertThat(rig.incarnation("a")).isEqualTo(2);
             expectNothingHappened();
         }
 
         @Test
         void itRefutesAnAnnouncementFromBeforeItsRestart() {
-            membership.alive(alive("a", 7));
+            rig.intake.alive(alive("a", 7));
             assertThat(rig.incarnation("a")).isEqualTo(8);
             assertThat(rig.news()).containsExactly(alive("a", 8));
         }
 
         @Test
         void itRefutesForeignMetaAndKeepsItsOwn() {
-            membership.alive(alive("a", 1, "foreign"));
+            rig.intake.alive(alive("a", 1, "foreign"));
             assertThat(rig.news()).containsExactly(alive("a", 2));
-            assertThat(rig.entry("a").meta.isEmpty()).isTrue();
+            assertThat(rig.entry("a").meta().isEmpty()).isTrue();
             assertThat(rig.application.takeEvents()).isEmpty();
         }
 
         @Test
         void itRefutesForeignVersionsAndKeepsItsOwn() {
-            membership.alive(alive("a", 1, new Versions(1, 4, 2, 0, 0, 0)));
+            rig.intake.alive(alive("a", 1, new Versions(1, 4, 2, 0, 0, 0)));
             assertThat(rig.news()).containsExactly(alive("a", 2));
-            assertThat(rig.entry("a").versions).isEqualTo(Say.VERSIONS);
+            assertThat(rig.entry("a").versions()).isEqualTo(Say.VERSIONS);
         }
 
         @Test
         void itRefutesSuspicion() {
-            membership.suspect(suspect("a", 1, "b"));
+            rig.intake.suspect(suspect("a", 1, "b"));
             assertThat(rig.state("a")).isEqualTo(NodeState.ALIVE);
             assertThat(rig.incarnation("a")).isEqualTo(2);
             assertThat(rig.news()).containsExactly(alive("a", 2));
@@ -882,7 +880,7 @@ class MembershipTest {
 
         @Test
         void itRefutesItsDeath() {
-            membership.dead(dead("a", 1, "b"));
+            rig.intake.dead(dead("a", 1, "b"));
             assertThat(rig.state("a")).isEqualTo(NodeState.ALIVE);
             assertThat(rig.news()).containsExactly(alive("a", 2));
             assertThat(rig.metrics.died).isZero();
@@ -890,17 +888,17 @@ class MembershipTest {
 
         @Test
         void itRefutesALeaveThatItNeverAnnounced() {
-            membership.dead(left("a", 1));
+            rig.intake.dead(left("a", 1));
             assertThat(rig.state("a")).isEqualTo(NodeState.ALIVE);
             assertThat(rig.news()).containsExactly(alive("a", 2));
         }
 
         @Test
         void oldAccusationsAreIgnored() {
-            membership.suspect(suspect("a", 5, "b"));
+            rig.intake.suspect(suspect("a", 5, "b"));
             rig.forget();
-            membership.suspect(suspect("a", 5, "b"));
-            membership.dead(dead("a", 5, "b"));
+            rig.intake.suspect(suspect("a", 5, "b"));
+            rig.intake.dead(dead("a", 5, "b"));
             assertThat(rig.incarnation("a")).isEqualTo(6);
             assertThat(rig.health.score()).isEqualTo(1);
             expectNothingHappened();
@@ -908,68 +906,68 @@ class MembershipTest {
 
         @Test
         void defendsItselfLikeGoInTheBehaviourVectors() {
-            membership.suspect(suspect("a", 1, "b"));
+            rig.intake.suspect(suspect("a", 1, "b"));
             assertThat(rig.incarnation("a")).isEqualTo(2);
-            membership.suspect(suspect("a", 1, "b"));
+            rig.intake.suspect(suspect("a", 1, "b"));
             assertThat(rig.incarnation("a")).isEqualTo(2);
-            membership.suspect(suspect("a", 10, "b"));
+            rig.intake.suspect(suspect("a", 10, "b"));
             assertThat(rig.incarnation("a")).isEqualTo(11);
-            membership.dead(dead("a", 10, "b"));
+            rig.intake.dead(dead("a", 10, "b"));
             assertThat(rig.incarnation("a")).isEqualTo(11);
-            membership.dead(dead("a", 11, "b"));
+            rig.intake.dead(dead("a", 11, "b"));
             assertThat(rig.incarnation("a")).isEqualTo(12);
-            membership.suspect(suspect("a", 12, "b"));
+            rig.intake.suspect(suspect("a", 12, "b"));
             assertThat(rig.health.score()).isEqualTo(4);
         }
 
         @Test
         void seesOthersLikeGoInTheBehaviourVectors() {
             bIs(NodeState.ALIVE);
-            membership.suspect(suspect("b", 5, "c"));
+            rig.intake.suspect(suspect("b", 5, "c"));
             assertThat(rig.entry("b").snapshot().state()).isEqualTo(NodeState.SUSPECT);
             assertThat(rig.incarnation("b")).isEqualTo(5);
-            membership.alive(alive("b", 5));
+            rig.intake.alive(alive("b", 5));
             assertThat(rig.state("b")).isEqualTo(NodeState.SUSPECT);
-            membership.alive(alive("b", 6));
+            rig.intake.alive(alive("b", 6));
             assertThat(rig.state("b")).isEqualTo(NodeState.ALIVE);
-            membership.dead(left("b", 6));
+            rig.intake.dead(left("b", 6));
             assertThat(rig.state("b")).isEqualTo(NodeState.LEFT);
-            membership.alive(alive("b", 6, ELSEWHERE));
+            rig.intake.alive(alive("b", 6, ELSEWHERE));
             assertThat(rig.state("b")).isEqualTo(NodeState.ALIVE);
             assertThat(rig.application.takeEvents()).containsExactly("left b LEFT", "joined b");
         }
 
         @Test
         void aNewerRefutationReplacesTheOneBefore() {
-            membership.suspect(suspect("a", 1, "b"));
-            membership.suspect(suspect("a", 2, "b"));
+            rig.intake.suspect(suspect("a", 1, "b"));
+            rig.intake.suspect(suspect("a", 2, "b"));
             assertThat(rig.news()).containsExactly(alive("a", 3));
         }
 
         @Test
         void itsNextAnnouncementGoesOnFromTheRefutation() {
-            membership.suspect(suspect("a", 41, "b"));
-            membership.announce(addressOf("a"), Say.text("new"), () -> {});
+            rig.intake.suspect(suspect("a", 41, "b"));
+            rig.own.announce(addressOf("a"), Say.text("new"), () -> {});
             assertThat(rig.incarnation("a")).isEqualTo(43);
             assertThat(rig.news()).containsExactly(alive("a", 43, "new"));
         }
 
         @Test
         void aRefutationTellsItsAddressMetaAndVersions() {
-            membership.announce(addressOf("a"), Say.text("mine"), () -> {});
+            rig.own.announce(addressOf("a"), Say.text("mine"), () -> {});
             rig.forget();
-            membership.suspect(suspect("a", 2, "b"));
+            rig.intake.suspect(suspect("a", 2, "b"));
             assertThat(rig.news()).containsExactly(alive("a", 3, "mine"));
         }
 
         @Test
         void itUsesTheLastIncarnationButNeverStartsAgainFromZero() {
-            rig.entry("a").incarnation = HIGHEST - 1;
-            membership.suspect(suspect("a", HIGHEST - 1, "b"));
+            rig.entry("a").incarnation(HIGHEST - 1);
+            rig.intake.suspect(suspect("a", HIGHEST - 1, "b"));
             assertThat(rig.incarnation("a")).isEqualTo(HIGHEST);
             rig.forget();
-            membership.suspect(suspect("a", HIGHEST, "b"));
-            membership.dead(dead("a", HIGHEST, "b"));
+            rig.intake.suspect(suspect("a", HIGHEST, "b"));
+            rig.intake.dead(dead("a", HIGHEST, "b"));
             assertThat(rig.incarnation("a")).isEqualTo(HIGHEST);
             assertThat(rig.state("a")).isEqualTo(NodeState.ALIVE);
             expectNothingHappened();
@@ -977,10 +975,10 @@ class MembershipTest {
 
         @Test
         void itsAnnouncementsNeverExceedTheLastIncarnation() {
-            rig.entry("a").incarnation = HIGHEST - 1;
-            membership.suspect(suspect("a", HIGHEST - 1, "b"));
+            rig.entry("a").incarnation(HIGHEST - 1);
+            rig.intake.suspect(suspect("a", HIGHEST - 1, "b"));
             rig.forget();
-            membership.announce(addressOf("a"), Say.text("new"), () -> {});
+            rig.own.announce(addressOf("a"), Say.text("new"), () -> {});
             assertThat(rig.incarnation("a")).isEqualTo(HIGHEST);
             assertThat(rig.news())
                     .allSatisfy(message ->
@@ -996,12 +994,12 @@ class MembershipTest {
             Rig fresh = new Rig();
             assertThat(fresh.state("a")).isEqualTo(NodeState.ALIVE);
             assertThat(fresh.incarnation("a")).isEqualTo(1);
-            assertThat(fresh.entry("a").versions).isEqualTo(Say.VERSIONS);
+            assertThat(fresh.entry("a").versions()).isEqualTo(Say.VERSIONS);
         }
 
         @Test
         void newMetaIsAnUpdate() {
-            membership.announce(addressOf("a"), Say.text("new"), () -> {});
+            rig.own.announce(addressOf("a"), Say.text("new"), () -> {});
             assertThat(rig.application.takeEvents()).containsExactly("updated a");
             assertThat(rig.news()).containsExactly(alive("a", 2, "new"));
             assertThat(rig.health.score()).isZero();
@@ -1009,7 +1007,7 @@ class MembershipTest {
 
         @Test
         void theSameMetaIsAnnouncedAnewWithoutAnEvent() {
-            membership.announce(addressOf("a"), Bytes.EMPTY, () -> {});
+            rig.own.announce(addressOf("a"), Bytes.EMPTY, () -> {});
             assertThat(rig.application.takeEvents()).isEmpty();
             assertThat(rig.news()).containsExactly(alive("a", 2));
         }
@@ -1017,7 +1015,7 @@ class MembershipTest {
         @Test
         void itLearnsWhenTheNewsIsOut() {
             List<String> sent = new ArrayList<>();
-            membership.announce(addressOf("a"), Say.text("new"), () -> sent.add("sent"));
+            rig.own.announce(addressOf("a"), Say.text("new"), () -> sent.add("sent"));
             for (int transmission = 1; transmission <= 3; transmission++) {
                 rig.news();
             }
@@ -1032,8 +1030,8 @@ class MembershipTest {
 
         @Test
         void announcesItsOwnLeave() {
-            membership.leave(() -> {});
-            assertThat(membership.hasLeft()).isTrue();
+            rig.own.leave(() -> {});
+            assertThat(rig.own.hasLeft()).isTrue();
             assertThat(rig.state("a")).isEqualTo(NodeState.LEFT);
             assertThat(rig.application.takeEvents()).containsExactly("left a LEFT");
             assertThat(rig.news()).containsExactly(left("a", 1));
@@ -1041,15 +1039,15 @@ class MembershipTest {
 
         @Test
         void itLeavesWithTheIncarnationItHas() {
-            membership.suspect(suspect("a", 7, "b"));
-            membership.leave(() -> {});
+            rig.intake.suspect(suspect("a", 7, "b"));
+            rig.own.leave(() -> {});
             assertThat(rig.news()).containsExactly(left("a", 8));
         }
 
         @Test
         void itLearnsWhenTheNewsIsOut() {
             List<String> sent = new ArrayList<>();
-            membership.leave(() -> sent.add("sent"));
+            rig.own.leave(() -> sent.add("sent"));
             for (int transmission = 1; transmission <= 3; transmission++) {
                 rig.news();
             }
@@ -1060,12 +1058,12 @@ class MembershipTest {
 
         @Test
         void nothingBringsItBack() {
-            membership.leave(() -> {});
+            rig.own.leave(() -> {});
             rig.forget();
-            membership.alive(alive("a", 9));
-            membership.alive(alive("a", 9, ELSEWHERE));
-            membership.suspect(suspect("a", 9, "b"));
-            membership.dead(dead("a", 9, "b"));
+            rig.intake.alive(alive("a", 9));
+            rig.intake.alive(alive("a", 9, ELSEWHERE));
+            rig.intake.suspect(suspect("a", 9, "b"));
+            rig.intake.dead(dead("a", 9, "b"));
             assertThat(rig.state("a")).isEqualTo(NodeState.LEFT);
             assertThat(rig.incarnation("a")).isEqualTo(1);
             assertThat(rig.application.conflicts).isEmpty();
@@ -1075,8 +1073,8 @@ class MembershipTest {
 
         @Test
         void keepsReceivingUpdatesAboutOthers() {
-            membership.leave(() -> {});
-            membership.alive(alive("b", 1));
+            rig.own.leave(() -> {});
+            rig.intake.alive(alive("b", 1));
             assertThat(rig.state("b")).isEqualTo(NodeState.ALIVE);
         }
     }
@@ -1123,10 +1121,10 @@ class MembershipTest {
 
         @Test
         void hearsayConfirmsNoSuspicion() {
-            List.of("c", "d", "e", "f").forEach(name -> membership.alive(alive(name, 1)));
+            List.of("c", "d", "e", "f").forEach(name -> rig.intake.alive(alive(name, 1)));
             bIs(NodeState.SUSPECT);
             merge(List.of(known("b", 1, NodeState.DEAD)));
-            assertThat(membership.suspicions())
+            assertThat(rig.membership.suspicions())
                     .extracting(Inspection.RunningSuspicion::confirmations)
                     .containsExactly(0);
             assertThat(rig.news()).isEmpty();
@@ -1135,9 +1133,9 @@ class MembershipTest {
         @Test
         void withoutRefinementItConfirmsOne() {
             rig = new Rig(settings -> settings.without(Refinement.HEARSAY_CONFIRMS_NOTHING));
-            List.of("b", "c", "d", "e").forEach(name -> rig.membership.alive(alive(name, 1)));
-            rig.membership.suspect(suspect("b", 1, "c"));
-            rig.membership.merge(List.of(known("b", 1, NodeState.DEAD)), () -> {});
+            List.of("b", "c", "d", "e").forEach(name -> rig.intake.alive(alive(name, 1)));
+            rig.intake.suspect(suspect("b", 1, "c"));
+            rig.intake.merge(List.of(known("b", 1, NodeState.DEAD)), () -> {});
             assertThat(rig.membership.suspicions())
                     .extracting(Inspection.RunningSuspicion::confirmations)
                     .containsExactly(1);
@@ -1173,7 +1171,7 @@ class MembershipTest {
         void missingPortDefaultsToOurs() {
             merge(List.of(new Message.PushPullNode(
                     "b", Say.address("10.0.0.2", 0), Bytes.EMPTY, 1, NodeState.ALIVE, Say.VERSIONS)));
-            assertThat(rig.entry("b").address).isEqualTo(addressOf("b"));
+            assertThat(rig.entry("b").address()).isEqualTo(addressOf("b"));
         }
     }
 
@@ -1185,9 +1183,9 @@ class MembershipTest {
         @Test
         void noAccusationDrivesANodeToItsLastIncarnation() {
             bIs(NodeState.ALIVE);
-            membership.suspect(suspect("b", ABSURD, "c"));
-            membership.dead(dead("b", HIGHEST, "c"));
-            membership.dead(left("b", ABSURD));
+            rig.intake.suspect(suspect("b", ABSURD, "c"));
+            rig.intake.dead(dead("b", HIGHEST, "c"));
+            rig.intake.dead(left("b", ABSURD));
             assertThat(rig.state("b")).isEqualTo(NodeState.ALIVE);
             assertThat(rig.incarnation("b")).isEqualTo(1);
             expectNothingHappened();
@@ -1197,27 +1195,27 @@ class MembershipTest {
         @Test
         void noAnnouncementDrivesANodeToItsLastIncarnation() {
             bIs(NodeState.ALIVE);
-            membership.alive(alive("b", ABSURD, "forged"));
+            rig.intake.alive(alive("b", ABSURD, "forged"));
             assertThat(rig.incarnation("b")).isEqualTo(1);
             expectNothingHappened();
         }
 
         @Test
         void unknownNodeIsNotAddedWithItBecauseItCouldNeverRefuteIt() {
-            membership.alive(alive("c", ABSURD, "forged"));
+            rig.intake.alive(alive("c", ABSURD, "forged"));
             assertThat(rig.table.get("c")).isNull();
-            membership.alive(alive("c", Plausibility.RESERVE_FROM));
+            rig.intake.alive(alive("c", Plausibility.RESERVE_FROM));
             assertThat(rig.state("c")).isEqualTo(NodeState.ALIVE);
         }
 
         @Test
         void theNodeItselfSpendsNoIncarnationsOnIt() {
-            membership.suspect(suspect("a", HIGHEST, "b"));
-            membership.dead(dead("a", HIGHEST - 1, "b"));
-            membership.alive(alive("a", ABSURD, "forged"));
+            rig.intake.suspect(suspect("a", HIGHEST, "b"));
+            rig.intake.dead(dead("a", HIGHEST - 1, "b"));
+            rig.intake.alive(alive("a", ABSURD, "forged"));
             assertThat(rig.incarnation("a")).isEqualTo(1);
             expectNothingHappened();
-            membership.suspect(suspect("a", 1, "b"));
+            rig.intake.suspect(suspect("a", 1, "b"));
             assertThat(rig.incarnation("a")).isEqualTo(2);
         }
     }
@@ -1232,15 +1230,15 @@ class MembershipTest {
 
         @Test
         void nodeInAnAllowedNetworkIsAdded() {
-            membership.alive(alive("b", 1));
+            rig.intake.alive(alive("b", 1));
             assertThat(rig.state("b")).isEqualTo(NodeState.ALIVE);
-            membership.alive(alive("c", 1, Say.mapped(addressOf("c"))));
+            rig.intake.alive(alive("c", 1, Say.mapped(addressOf("c"))));
             assertThat(rig.state("c")).isEqualTo(NodeState.ALIVE);
         }
 
         @Test
         void nodeInAnotherNetworkStaysUnknown() {
-            membership.alive(alive("b", 1, ELSEWHERE));
+            rig.intake.alive(alive("b", 1, ELSEWHERE));
             assertThat(rig.table.get("b")).isNull();
             expectNothingHappened();
             assertThat(rig.metrics.rejected).containsExactly(Reason.REFUSED);
@@ -1255,15 +1253,15 @@ class MembershipTest {
         @Test
         void nameCannotMoveOutsideTheAllowedNetworks() {
             bIs(NodeState.LEFT);
-            membership.alive(alive("b", 2, ELSEWHERE));
+            rig.intake.alive(alive("b", 2, ELSEWHERE));
             assertThat(rig.state("b")).isEqualTo(NodeState.LEFT);
-            assertThat(rig.entry("b").address).isEqualTo(addressOf("b"));
+            assertThat(rig.entry("b").address()).isEqualTo(addressOf("b"));
         }
 
         @Test
         void nameUsedOutsideIsNotAConflict() {
             bIs(NodeState.ALIVE);
-            membership.alive(alive("b", 2, ELSEWHERE));
+            rig.intake.alive(alive("b", 2, ELSEWHERE));
             assertThat(rig.application.conflicts).isEmpty();
         }
     }
@@ -1286,8 +1284,8 @@ class MembershipTest {
         void theNodeAndItsMetricsCountItAlike(String why, Alive news) {
             use(new Rig(settings -> settings.allowedNetworks(List.of(Cidr.parse("10.0.0.0/24")))
                     .maxMembers(news.node().equals("d") ? 2 : 3)));
-            membership.alive(alive("b", 1));
-            membership.alive(news);
+            rig.intake.alive(alive("b", 1));
+            rig.intake.alive(news);
             assertThat(rig.metrics.rejected).containsExactly(Reason.REFUSED);
             assertThat(rig.badInput.count()).as("what the node itself tells").isOne();
         }
@@ -1299,12 +1297,12 @@ class MembershipTest {
         @Test
         void strangersAreDroppedAndKnownNodesAreNot() {
             use(new Rig(settings -> settings.maxMembers(2)));
-            membership.alive(alive("b", 1));
+            rig.intake.alive(alive("b", 1));
             rig.forget();
-            membership.alive(alive("c", 1));
+            rig.intake.alive(alive("c", 1));
             assertThat(rig.table.get("c")).isNull();
             expectNothingHappened();
-            membership.alive(alive("b", 2, "new"));
+            rig.intake.alive(alive("b", 2, "new"));
             assertThat(rig.application.takeEvents()).containsExactly("updated b");
         }
 
@@ -1313,10 +1311,10 @@ class MembershipTest {
             use(new Rig(settings -> settings.maxMembers(2)));
             bIs(NodeState.DEAD);
             rig.time.advance(Duration.ofSeconds(1));
-            membership.alive(alive("c", 1));
+            rig.intake.alive(alive("c", 1));
             assertThat(rig.table.get("c")).isNull();
-            rig.table.reap(membership.self(), 0, 0, rig.loop.nanoTime());
-            membership.alive(alive("c", 1));
+            rig.table.reap(0, 0, rig.loop.nanoTime());
+            rig.intake.alive(alive("c", 1));
             assertThat(rig.state("c")).isEqualTo(NodeState.ALIVE);
         }
     }
@@ -1327,12 +1325,12 @@ class MembershipTest {
         @Test
         void everyPortIsOurs() {
             use(new Rig(settings -> settings.protocolVersion(1)));
-            membership.alive(alive("b", 1, Say.address("10.0.0.2", 1234)));
-            assertThat(rig.entry("b").address).isEqualTo(addressOf("b"));
+            rig.intake.alive(alive("b", 1, Say.address("10.0.0.2", 1234)));
+            assertThat(rig.entry("b").address()).isEqualTo(addressOf("b"));
         }
     }
 
     private void merge(List<Message.PushPullNode> remote) {
-        membership.merge(remote, () -> {});
+        rig.intake.merge(remote, () -> {});
     }
 }

@@ -91,10 +91,10 @@ class PacketReceiverTest {
     /** The accuser has missed the refutation, and would eventually declare this node dead. */
     @Test
     void accuserIsToldWhatThisNodeHasRefuted() {
-        rig.membership.suspect(suspect("a", 1, "c"));
+        rig.intake.suspect(suspect("a", 1, "c"));
         rig.forget();
         b.tells(new Ping(42, "a", b.address, "b"), suspect("a", 1, "b"));
-        assertThat(b.heard(Alive.class)).containsExactly(rig.membership.ownAnnouncement());
+        assertThat(b.heard(Alive.class)).containsExactly(rig.table.self().announcement());
         assertThat(rig.incarnation("a")).isEqualTo(2);
         b.tells(dead("a", 1, "b"));
         assertThat(b.heard(Alive.class)).hasSize(2);
@@ -103,21 +103,21 @@ class PacketReceiverTest {
     @Test
     void behindNatAnAccuserIsToldSoAtItsAnnouncedAddress() {
         VirtualTransport nat = rig.net.bind("10.0.0.2", 40_000);
-        rig.membership.suspect(suspect("a", 1, "c"));
+        rig.intake.suspect(suspect("a", 1, "c"));
         rig.forget();
         nat.send(
                 rig.transport.localAddress(),
                 rig.packets.seal(rig.sender.encode(suspect("a", 1, "b")).asBuffer(), false),
                 PacketSender.NO_LISTENER);
         rig.time.runUntilIdle();
-        assertThat(b.heard(Alive.class)).containsExactly(rig.membership.ownAnnouncement());
+        assertThat(b.heard(Alive.class)).containsExactly(rig.table.self().announcement());
     }
 
     @Test
     void withoutCorrectionsAnAccuserHearsOfItByGossipOnly() {
         Rig silent = new Rig(settings -> settings.without(Refinement.CORRECTION));
         Peer accuser = silent.peer("b");
-        silent.membership.suspect(suspect("a", 1, "c"));
+        silent.intake.suspect(suspect("a", 1, "c"));
         silent.forget();
         accuser.tells(suspect("a", 1, "b"));
         assertThat(accuser.heard(Alive.class)).isEmpty();
@@ -125,7 +125,7 @@ class PacketReceiverTest {
 
     @Test
     void aPacketFullOfAccusationsGetsOneAnswer() {
-        rig.membership.suspect(suspect("a", 1, "c"));
+        rig.intake.suspect(suspect("a", 1, "c"));
         rig.forget();
         b.tells(suspect("a", 1, "b"), suspect("a", 0, "b"), dead("a", 1, "b"));
         assertThat(b.heard(Alive.class)).hasSize(1);
@@ -135,7 +135,7 @@ class PacketReceiverTest {
     @Test
     void accusationBeforeAPingIsAnsweredByNodesThatKnowBetter() {
         rig.peer("c");
-        rig.membership.alive(alive("c", 2));
+        rig.intake.alive(alive("c", 2));
         rig.forget();
         b.tells(suspect("c", 1, "d"), new Ping(42, "a", b.address, "b"));
         assertThat(b.heard(Ack.class)).hasSize(1);
@@ -149,7 +149,7 @@ class PacketReceiverTest {
     @Test
     void gossipIsNotTreatedAsAQuestion() {
         rig.peer("c");
-        rig.membership.alive(alive("c", 2));
+        rig.intake.alive(alive("c", 2));
         rig.forget();
         b.tells(suspect("c", 1, "b"), dead("c", 1, "b"));
         b.tells(new Ping(42, "a", b.address, "b"), suspect("c", 1, "b"));
@@ -160,7 +160,7 @@ class PacketReceiverTest {
     void strangersAreToldNothingOfMembers() {
         Peer x = rig.stranger("x");
         rig.peer("c");
-        rig.membership.alive(alive("c", 2));
+        rig.intake.alive(alive("c", 2));
         rig.forget();
         x.tells(suspect("c", 1, "d"), new Ping(42, "a", x.address, "x"));
         assertThat(x.heard(Ack.class)).hasSize(1);
@@ -171,7 +171,7 @@ class PacketReceiverTest {
     void correctionTooLargeForAPacketIsNotSent() {
         Rig small = new Rig(settings -> settings.packetSize(512));
         Peer accuser = small.peer("b");
-        small.membership.announce(Say.addressOf("a"), Say.noise(512, 1), () -> {});
+        small.own.announce(Say.addressOf("a"), Say.noise(512, 1), () -> {});
         small.forget();
         accuser.tells(suspect("a", 1, "b"));
         assertThat(small.incarnation("a")).isEqualTo(2);
@@ -181,7 +181,7 @@ class PacketReceiverTest {
     @Test
     void strangersAndForwardersAreNotCorrected() {
         Peer x = rig.stranger("x");
-        rig.membership.suspect(suspect("a", 1, "c"));
+        rig.intake.suspect(suspect("a", 1, "c"));
         rig.forget();
         b.tells(suspect("a", 1, "c"));
         x.tells(suspect("a", 1, "x"), dead("a", 1, "b"));
@@ -191,8 +191,8 @@ class PacketReceiverTest {
 
     @Test
     void nodeThatHasLeftDoesNotDefendItself() {
-        rig.membership.suspect(suspect("a", 1, "c"));
-        rig.membership.leave(() -> {});
+        rig.intake.suspect(suspect("a", 1, "c"));
+        rig.own.leave(() -> {});
         rig.forget();
         b.tells(suspect("a", 1, "b"));
         assertThat(b.heard(Alive.class)).isEmpty();
@@ -201,7 +201,7 @@ class PacketReceiverTest {
     /** It came back through a node that has forgotten it, with an incarnation that is no news here. */
     @Test
     void returningNodeIsToldWhatItMustRefute() {
-        rig.membership.dead(left("b", 5));
+        rig.intake.dead(left("b", 5));
         b.tells(alive("b", 1));
         assertThat(b.heard).extracting(Peer.Heard::wholePacket).containsExactly(List.of(suspect("b", 5, "a")));
         assertThat(rig.state("b")).isEqualTo(NodeState.LEFT);
@@ -213,7 +213,7 @@ class PacketReceiverTest {
     @Test
     void returningNodeIsToldEvenIfAnotherPassesItsAnnouncementOn() {
         Peer c = rig.peer("c");
-        rig.membership.dead(left("b", 1));
+        rig.intake.dead(left("b", 1));
         c.tells(alive("b", 1));
         assertThat(b.heard(Suspect.class)).containsExactly(suspect("b", 1, "a"));
         assertThat(c.heard(Suspect.class)).isEmpty();
@@ -221,8 +221,8 @@ class PacketReceiverTest {
 
     @Test
     void returningNodeMustAlsoRefuteLaterAccusations() {
-        rig.membership.dead(left("b", 5));
-        rig.membership.suspect(suspect("b", 7, "c"));
+        rig.intake.dead(left("b", 5));
+        rig.intake.suspect(suspect("b", 7, "c"));
         b.tells(alive("b", 6));
         assertThat(b.heard(Suspect.class)).containsExactly(suspect("b", 7, "a"));
     }
@@ -230,8 +230,8 @@ class PacketReceiverTest {
     @Test
     void packetFullOfReturningNodesCausesOneAnswer() {
         List<Peer> others = rig.peers("c", "d");
-        rig.membership.dead(left("c", 1));
-        rig.membership.dead(left("d", 1));
+        rig.intake.dead(left("c", 1));
+        rig.intake.dead(left("d", 1));
         b.tells(alive("c", 1), alive("d", 1), alive("c", 1));
         assertThat(others.get(0).heard(Suspect.class)).hasSize(1);
         assertThat(others.get(1).heard).isEmpty();
@@ -240,11 +240,11 @@ class PacketReceiverTest {
     @Test
     void noObjectionIsSentToANamesakeAMemberOrThisNode() {
         Peer x = rig.stranger("x");
-        rig.membership.dead(dead("b", 5, "c"));
+        rig.intake.dead(dead("b", 5, "c"));
         x.tells(alive("b", 1, x.address));
         rig.peer("d");
         x.tells(alive("d", 1), alive("a", 1));
-        rig.membership.leave(() -> {});
+        rig.own.leave(() -> {});
         x.tells(alive("a", 1));
         assertThat(x.heard).isEmpty();
         assertThat(rig.transport.sent).isEmpty();
@@ -253,8 +253,8 @@ class PacketReceiverTest {
     /** Earlier messages of dead nodes may still be in transit; gossip informs these nodes. */
     @Test
     void theRecentlyDeadAreToldOnlyWhenTheyHaveJustStarted() {
-        rig.membership.alive(alive("b", 2));
-        rig.membership.dead(dead("b", 2, "c"));
+        rig.intake.alive(alive("b", 2));
+        rig.intake.dead(dead("b", 2, "c"));
         rig.forget();
         rig.advanceMillis(30_000);
         b.tells(alive("b", 2));
@@ -269,7 +269,7 @@ class PacketReceiverTest {
     @Test
     void newsRidesOnTheAck() {
         rig.advanceMillis(1000);
-        rig.membership.alive(alive("c", 1));
+        rig.intake.alive(alive("c", 1));
         b.tells(new Ping(42, "a", b.address, "b"));
         assertThat(b.heard)
                 .extracting(Peer.Heard::wholePacket)
@@ -285,7 +285,7 @@ class PacketReceiverTest {
 
     @Test
     void nodeThatHasLeftStillAnswers() {
-        rig.membership.leave(() -> {});
+        rig.own.leave(() -> {});
         b.tells(new Ping(42, "a", b.address, "b"));
         assertThat(b.heard(Ack.class)).hasSize(1);
     }

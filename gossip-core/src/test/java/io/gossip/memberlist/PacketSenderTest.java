@@ -128,7 +128,7 @@ class PacketSenderTest {
         assertThat(onlyPacket()[0] == CHECKSUM).isEqualTo(expected);
         rig.transport.sent.clear();
         MemberEntry b = member("b", Say.VERSIONS);
-        b.versions = versions;
+        b.announced(Say.alive("b", 1, versions));
         rig.news.addEncoded("c", rig.sender.encode(alive("c", 1)), () -> {});
         rig.sender.sendNews(b, null, PacketSender.NO_LISTENER);
         assertThat(onlyPacket()[0] == CHECKSUM).isEqualTo(expected);
@@ -259,7 +259,7 @@ class PacketSenderTest {
     }
 
     private MemberEntry member(String name, Versions versions) {
-        rig.membership.alive(alive(name, 1, versions));
+        rig.intake.alive(alive(name, 1, versions));
         rig.forget();
         return rig.entry(name);
     }

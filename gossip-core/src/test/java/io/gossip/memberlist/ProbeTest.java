@@ -101,7 +101,7 @@ class ProbeTest {
             rig.forget();
             Probe probe = new Probe(
                     rig.probeTools, rig.entry("b"), Duration.ofSeconds(1).toNanos(), false, over -> ended++);
-            rig.membership.alive(alive("c", 1));
+            rig.intake.alive(alive("c", 1));
             probe.start();
             rig.time.runUntilIdle();
             assertThat(b.heard)
@@ -209,7 +209,7 @@ class ProbeTest {
         void isNotHeldAgainstAMemberThatHasRefutedMeanwhile() {
             probe();
             rig.advanceMillis(700);
-            rig.membership.alive(alive("b", 2));
+            rig.intake.alive(alive("b", 2));
             rig.advanceMillis(300);
             assertThat(ended).isEqualTo(1);
             assertThat(rig.state("b")).isEqualTo(NodeState.ALIVE);
@@ -218,7 +218,7 @@ class ProbeTest {
         @Test
         void confirmsTheSuspicionOfOthers() {
             rig.peers("c", "d", "e");
-            rig.membership.suspect(suspect("b", 1, "c"));
+            rig.intake.suspect(suspect("b", 1, "c"));
             probe();
             rig.advanceMillis(1000);
             assertThat(rig.news()).contains(suspect("b", 1, "a"));
@@ -228,7 +228,7 @@ class ProbeTest {
         void ignoresAMemberThatHasLeftMeanwhile() {
             probe();
             rig.advanceMillis(700);
-            rig.membership.dead(Say.left("b", 1));
+            rig.intake.dead(Say.left("b", 1));
             rig.advanceMillis(300);
             assertThat(rig.state("b")).isEqualTo(NodeState.LEFT);
             assertThat(ended).isEqualTo(1);
@@ -282,7 +282,7 @@ class ProbeTest {
 
         @Test
         void countsAtOnceIfThereIsNoHelper() {
-            rig.membership.dead(Say.left("c", 1));
+            rig.intake.dead(Say.left("c", 1));
             refuse();
             rig.advanceMillis(50);
             assertThat(rig.application.takeEvents()).containsExactly("refused b");
@@ -382,9 +382,9 @@ class ProbeTest {
         void asksTheConfiguredNumberOfOtherAliveMembers() {
             List<Peer> able = rig.peers("c", "d", "e", "f", "g");
             List<Peer> unable = rig.peers("h", "i", "j");
-            rig.membership.suspect(suspect("h", 1, "c"));
-            rig.membership.dead(Say.dead("i", 1, "c"));
-            rig.membership.dead(Say.left("j", 1));
+            rig.intake.suspect(suspect("h", 1, "c"));
+            rig.intake.dead(Say.dead("i", 1, "c"));
+            rig.intake.dead(Say.left("j", 1));
             probe();
             rig.advanceMillis(500);
             assertThat(able.stream()
@@ -443,7 +443,7 @@ class ProbeTest {
         @Test
         void wantsANackOnlyFromNodesThatCanSendIt() {
             Peer c = rig.peer("c");
-            rig.membership.alive(alive("c", 2, new Versions(1, 3, 2, 0, 0, 0)));
+            rig.intake.alive(alive("c", 2, new Versions(1, 3, 2, 0, 0, 0)));
             probe();
             rig.advanceMillis(500);
             assertThat(c.heard(IndirectPing.class).get(0).nack()).isFalse();
@@ -558,7 +558,7 @@ class ProbeTest {
 
         @Test
         void isNotTriedWhereItIsNotUnderstood() {
-            rig.membership.alive(alive("b", 2, new Versions(1, 2, 2, 0, 0, 0)));
+            rig.intake.alive(alive("b", 2, new Versions(1, 2, 2, 0, 0, 0)));
             b.answersStreams(request -> new Ack(((Ping) request).sequence(), Bytes.EMPTY));
             probe();
             rig.advanceMillis(1000);
@@ -613,10 +613,10 @@ class ProbeTest {
 
         @Test
         void tellsItThatItIsSuspectedSoThatItCanRefute() {
-            rig.membership.alive(alive("b", 4));
-            rig.membership.suspect(suspect("b", 4, "c"));
+            rig.intake.alive(alive("b", 4));
+            rig.intake.suspect(suspect("b", 4, "c"));
             probe();
-            rig.membership.alive(alive("d", 1));
+            rig.intake.alive(alive("d", 1));
             rig.time.runUntilIdle();
             List<Message> packet = b.heard.get(0).wholePacket();
             assertThat(packet).containsExactly(new Ping(lastPing(), "b", null, "a"), suspect("b", 4, "a"));
@@ -628,7 +628,7 @@ class ProbeTest {
             rig = new Rig(settings ->
                     settings.packetSize(512).framing(FramingConfig.plain().withCompression(false)));
             b = rig.peer(name);
-            rig.membership.suspect(suspect(name, 1, "c"));
+            rig.intake.suspect(suspect(name, 1, "c"));
             rig.forget();
             new Probe(rig.probeTools, rig.entry(name), Duration.ofSeconds(1).toNanos(), false, over -> {}).start();
             rig.time.runUntilIdle();
@@ -640,9 +640,9 @@ class ProbeTest {
         @Test
         void isAnOrdinaryProbeWithoutTheBuddySystem() {
             use(new Rig(settings -> settings.buddySystem(false)));
-            rig.membership.suspect(suspect("b", 1, "c"));
+            rig.intake.suspect(suspect("b", 1, "c"));
             probe();
-            rig.membership.alive(alive("d", 1));
+            rig.intake.alive(alive("d", 1));
             rig.time.runUntilIdle();
             assertThat(b.heard.get(0).wholePacket()).containsExactly(new Ping(lastPing(), "b", null, "a"));
         }
@@ -650,8 +650,8 @@ class ProbeTest {
         @ParameterizedTest
         @ValueSource(ints = {4, 5})
         void hasAChecksumWhereItIsUnderstood(int protocolMax) {
-            rig.membership.alive(alive("b", 4, new Versions(1, protocolMax, 2, 0, 0, 0)));
-            rig.membership.suspect(suspect("b", 4, "c"));
+            rig.intake.alive(alive("b", 4, new Versions(1, protocolMax, 2, 0, 0, 0)));
+            rig.intake.suspect(suspect("b", 4, "c"));
             probe();
             byte first = rig.transport.sent.get(0).bytes()[0];
             assertThat(first == 12).isEqualTo(protocolMax == 5);

@@ -20,7 +20,6 @@ import org.junit.jupiter.api.Test;
 class ReachabilityTest {
 
     private final Rig rig = new Rig();
-    private final Membership membership = rig.membership;
     private final Reachability reachability = rig.parts.reachability;
     private final List<Peer> others = rig.peers("b", "c");
     private boolean reached;
@@ -37,7 +36,7 @@ class ReachabilityTest {
 
     @Test
     void asksMembersToPingItWhereItSaysItIs() {
-        membership.suspect(suspect("a", 1, "b"));
+        rig.intake.suspect(suspect("a", 1, "b"));
         rig.advanceMillis(1);
         IndirectPing question = others.get(0).heard(IndirectPing.class).get(0);
         assertThat(question).isEqualTo(new IndirectPing(question.sequence(), addressOf("a"), "a", true, null, "a"));
@@ -46,21 +45,21 @@ class ReachabilityTest {
     @Test
     void reachableNodeStopsAsking() {
         reached = true;
-        membership.suspect(suspect("a", 1, "b"));
+        rig.intake.suspect(suspect("a", 1, "b"));
         rig.advanceMillis(60_000);
         assertThat(others.get(0).heard(IndirectPing.class)).hasSize(1);
-        assertThat(membership.isWithdrawn()).isFalse();
+        assertThat(rig.own.isWithdrawn()).isFalse();
     }
 
     @Test
     void unreachableNodeWithdrawsAndStopsRefuting() {
-        membership.suspect(suspect("a", 1, "b"));
+        rig.intake.suspect(suspect("a", 1, "b"));
         rig.advanceMillis(2_900);
-        assertThat(membership.isWithdrawn()).isFalse();
+        assertThat(rig.own.isWithdrawn()).isFalse();
         rig.forget();
         rig.advanceMillis(200);
-        assertThat(membership.isWithdrawn()).isTrue();
-        membership.suspect(suspect("a", 2, "b"));
+        assertThat(rig.own.isWithdrawn()).isTrue();
+        rig.intake.suspect(suspect("a", 2, "b"));
         assertThat(rig.incarnation("a")).isEqualTo(2);
         assertThat(rig.application.takeEvents()).isEmpty();
     }
@@ -70,9 +69,9 @@ class ReachabilityTest {
         for (Peer other : others) {
             other.on(IndirectPing.class, asked -> other.tells(new Ping(1, "a", null, other.name)));
         }
-        membership.suspect(suspect("a", 1, "b"));
+        rig.intake.suspect(suspect("a", 1, "b"));
         rig.advanceMillis(60_000);
-        assertThat(membership.isWithdrawn()).isFalse();
+        assertThat(rig.own.isWithdrawn()).isFalse();
         assertThat(others.get(0).heard(IndirectPing.class)).hasSize(1);
     }
 
@@ -84,33 +83,33 @@ class ReachabilityTest {
         reachability.joined(rig.entry("b"));
         rig.advanceMillis(60_000);
         assertThat(others.get(0).requests).hasSize(4);
-        assertThat(membership.isWithdrawn()).isFalse();
+        assertThat(rig.own.isWithdrawn()).isFalse();
         assertThat(others.get(0).heard(IndirectPing.class)).hasSize(32);
     }
 
     @Test
     void returnsAboveAllAccusedIncarnationsOnceItIsReachable() {
-        membership.suspect(suspect("a", 1, "b"));
+        rig.intake.suspect(suspect("a", 1, "b"));
         rig.advanceMillis(60_000);
-        membership.suspect(suspect("a", 7, "b"));
+        rig.intake.suspect(suspect("a", 7, "b"));
         rig.forget();
         reached = true;
         rig.advanceMillis(32_000);
-        assertThat(membership.isWithdrawn()).isFalse();
+        assertThat(rig.own.isWithdrawn()).isFalse();
         assertThat(rig.incarnation("a")).isEqualTo(8);
     }
 
     @Test
     void whileItHasWithdrawnOthersAreToldThatItIsGoneAndThenNothing() {
-        membership.withdraw();
+        rig.own.withdraw();
         assertThat(rig.news()).containsExactly(left("a", 1));
         rig.antiEntropy.localState(
                 addressOf("b").socketAddress(),
                 false,
                 state -> assertThat(state.nodes()).extracting("name").containsExactlyInAnyOrder("b", "c"));
-        membership.announce(addressOf("a"), Say.text("new meta"), () -> {});
+        rig.own.announce(addressOf("a"), Say.text("new meta"), () -> {});
         assertThat(rig.news()).containsExactly(left("a", 1));
-        membership.appear(addressOf("a"));
+        rig.own.appear(addressOf("a"));
         assertThat(rig.news()).containsExactly(alive("a", 3, "new meta"));
     }
 }

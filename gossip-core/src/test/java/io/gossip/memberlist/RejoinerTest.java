@@ -53,11 +53,11 @@ class RejoinerTest {
         start("10.0.0.2");
         rig.time.advance(Duration.ofMinutes(10));
         attempts.clear();
-        rig.membership.dead(left("c", 1));
+        rig.intake.dead(left("c", 1));
         rig.time.advance(Duration.ofMinutes(1));
         assertThat(attempts).hasSize(2);
         attempts.clear();
-        rig.membership.dead(left("b", 1));
+        rig.intake.dead(left("b", 1));
         rig.time.advance(Duration.ofSeconds(12));
         assertThat(attempts).hasSize(3);
     }
@@ -69,7 +69,7 @@ class RejoinerTest {
         start(host(foreign));
         rig.time.advance(Duration.ofMinutes(10));
         foreign.requests.clear();
-        rig.membership.dead(dead("b", 1, "c"));
+        rig.intake.dead(dead("b", 1, "c"));
         rig.time.advance(Duration.ofMinutes(5));
         assertThat(foreign.requests).hasSizeBetween(3, 8);
     }
@@ -177,7 +177,7 @@ class RejoinerTest {
         start("10.0.0.99");
         for (char name = 'f'; name <= 'y'; name++) {
             rig.peer(String.valueOf(name));
-            rig.membership.dead(dead(String.valueOf(name), 1, "b"));
+            rig.intake.dead(dead(String.valueOf(name), 1, "b"));
         }
         rig.time.advance(Duration.ofMinutes(10));
         attempts.clear();
@@ -191,7 +191,7 @@ class RejoinerTest {
     void deadNodeIsTriedUntilItIsForgotten() {
         rig.peers("b", "c");
         start(longest(), settings -> settings.rejoinMemory(Duration.ofMinutes(60)));
-        rig.membership.dead(dead("c", 1, "b"));
+        rig.intake.dead(dead("c", 1, "b"));
         rig.time.advance(Duration.ofMinutes(60));
         assertThat(attempts).hasSizeBetween(30, 90).allMatch(attempt -> attempt.host.equals("10.0.0.3"));
         attempts.clear();
@@ -205,7 +205,7 @@ class RejoinerTest {
         rig.peer("b");
         Peer c = rig.peer("c").answersStreams(RejoinerTest::asMember);
         start();
-        rig.membership.dead(dead("c", 1, "b"));
+        rig.intake.dead(dead("c", 1, "b"));
         rig.time.advance(Duration.ofMinutes(5));
         assertThat(c.requests).hasSize(2);
         assertThat(c.requests.get(0))
@@ -221,7 +221,7 @@ class RejoinerTest {
         rig.peer("b");
         Peer other = rig.peer("c").answersStreams(request -> asNode("x", request));
         start();
-        rig.membership.dead(dead("c", 1, "b"));
+        rig.intake.dead(dead("c", 1, "b"));
         rig.time.advance(Duration.ofHours(5));
         assertThat(other.requests)
                 .extracting(request -> ((Ping) request).node())
@@ -235,7 +235,7 @@ class RejoinerTest {
         rig.peer("b");
         Peer c = rig.peer("c").answersStreams(request -> null);
         start();
-        rig.membership.dead(dead("c", 1, "b"));
+        rig.intake.dead(dead("c", 1, "b"));
         rig.time.advance(Duration.ofMinutes(30));
         c.answersStreams(RejoinerTest::asMember);
         rig.time.advance(Duration.ofMinutes(5));
@@ -269,10 +269,10 @@ class RejoinerTest {
         rig.peer("b");
         start();
         for (String name : List.of("/", "a/b", "é\n")) {
-            rig.membership.alive(alive(name, 1, Say.address("10.0.0.9", 0)));
-            rig.membership.dead(dead(name, 1, "b"));
+            rig.intake.alive(alive(name, 1, Say.address("10.0.0.9", 0)));
+            rig.intake.dead(dead(name, 1, "b"));
         }
-        rig.membership.dead(dead("b", 1, "c"));
+        rig.intake.dead(dead("b", 1, "c"));
         rig.time.advance(Duration.ofMinutes(5));
         assertThat(attempts).hasSizeGreaterThan(10);
     }
@@ -281,8 +281,8 @@ class RejoinerTest {
     void nodeThatCameBackIsNotTriedAnyMore() {
         rig.peers("b", "c");
         start();
-        rig.membership.dead(dead("c", 1, "b"));
-        rig.membership.alive(alive("c", 2));
+        rig.intake.dead(dead("c", 1, "b"));
+        rig.intake.alive(alive("c", 2));
         rig.time.advance(Duration.ofMinutes(60));
         assertThat(attempts).isEmpty();
     }
@@ -291,8 +291,8 @@ class RejoinerTest {
     void nodeThatLeftIsNotCalledBack() {
         rig.peers("b", "c", "d");
         Rejoiner rejoiner = start();
-        rig.membership.dead(left("c", 1));
-        rig.membership.dead(dead("d", 1, "b"));
+        rig.intake.dead(left("c", 1));
+        rig.intake.dead(dead("d", 1, "b"));
         rejoiner.dismiss("d");
         rig.time.advance(Duration.ofMinutes(60));
         assertThat(attempts).isEmpty();
@@ -303,7 +303,7 @@ class RejoinerTest {
         List<String> names = List.of("b", "c", "d", "e", "f", "g");
         names.forEach(rig::peer);
         start(new SplittableRandom(1), settings -> settings);
-        names.forEach(name -> rig.membership.dead(dead(name, 1, "x")));
+        names.forEach(name -> rig.intake.dead(dead(name, 1, "x")));
         rig.advanceMillis(250);
         assertThat(attempts).as("three, and perhaps another that is split off").hasSizeBetween(3, 4);
         rig.time.advance(Duration.ofMinutes(5));
@@ -317,7 +317,7 @@ class RejoinerTest {
         rig.time.advance(Duration.ofMinutes(10));
         attempts.clear();
         b.answersStreams(request -> null);
-        rig.membership.dead(dead("b", 1, "c"));
+        rig.intake.dead(dead("b", 1, "c"));
         startNanos = rig.time.nanoTime();
         rig.time.advance(Duration.ofSeconds(34));
         assertThat(attempts)
@@ -331,7 +331,7 @@ class RejoinerTest {
         start("10.0.0.2", "10.0.0.3");
         rig.time.advance(Duration.ofMinutes(3));
         assertThat(joined).isOne();
-        seeds.forEach(seed -> rig.membership.dead(dead(seed.name, 1, "x")));
+        seeds.forEach(seed -> rig.intake.dead(dead(seed.name, 1, "x")));
         seeds.forEach(seed -> seed.answersStreams(request -> view(known(seed.name, 2, NodeState.ALIVE))));
         rig.time.advance(Duration.ofMinutes(3));
         assertThat(joined).isEqualTo(2);
@@ -344,8 +344,8 @@ class RejoinerTest {
         Rejoiner rejoiner = start("10.0.0.2");
         rejoiner.stop();
         rig.time.runUntilIdle();
-        rig.membership.dead(dead("c", 1, "d"));
-        rig.membership.dead(dead("d", 1, "c"));
+        rig.intake.dead(dead("c", 1, "d"));
+        rig.intake.dead(dead("d", 1, "c"));
         attempts.clear();
         rig.time.advance(Duration.ofMinutes(10));
         assertThat(attempts).isEmpty();
@@ -368,8 +368,8 @@ class RejoinerTest {
         attempts.clear();
         rig.time.advance(Duration.ofMinutes(10));
         assertThat(attempts).isEmpty();
-        rig.membership.dead(dead("b", 1, "c"));
-        rig.membership.dead(left("c", 1));
+        rig.intake.dead(dead("b", 1, "c"));
+        rig.intake.dead(left("c", 1));
         rig.time.advance(Duration.ofSeconds(10));
         assertThat(attempts).isNotEmpty();
     }

@@ -17,11 +17,10 @@ import org.junit.jupiter.api.Test;
 class ReportersTest {
 
     private final Rig rig = new Rig();
-    private final Membership membership = rig.membership;
 
     @BeforeEach
     void bIsAMember() {
-        membership.alive(alive("b", 1));
+        rig.intake.alive(alive("b", 1));
     }
 
     private List<String> reporters() {
@@ -30,35 +29,35 @@ class ReportersTest {
 
     @Test
     void theAccuserComesFirstAndThoseThatConfirmFollow() {
-        membership.suspect(suspect("b", 1, "c"));
+        rig.intake.suspect(suspect("b", 1, "c"));
         assertThat(reporters()).containsExactly("c");
-        membership.suspect(suspect("b", 1, "d"));
-        membership.suspect(suspect("b", 1, "c"));
+        rig.intake.suspect(suspect("b", 1, "d"));
+        rig.intake.suspect(suspect("b", 1, "c"));
         // The cluster is too small to wait for confirmations, but they are still worth knowing.
-        membership.suspect(suspect("b", 1, "a"));
-        membership.dead(dead("b", 1, "e"));
+        rig.intake.suspect(suspect("b", 1, "a"));
+        rig.intake.dead(dead("b", 1, "e"));
         assertThat(reporters()).containsExactly("c", "d", "a");
     }
 
     @Test
     void aDeathWithoutASuspicionIsReportedByTheNodeThatDeclaredIt() {
-        membership.dead(dead("b", 1, "e"));
+        rig.intake.dead(dead("b", 1, "e"));
         assertThat(reporters()).containsExactly("e");
     }
 
     @Test
     void aNodeThatRefutesOrLeavesIsNotReportedByAnyNode() {
-        membership.suspect(suspect("b", 1, "c"));
-        membership.alive(alive("b", 2));
+        rig.intake.suspect(suspect("b", 1, "c"));
+        rig.intake.alive(alive("b", 2));
         assertThat(reporters()).isEmpty();
-        membership.suspect(suspect("b", 2, "c"));
-        membership.dead(left("b", 2));
+        rig.intake.suspect(suspect("b", 2, "c"));
+        rig.intake.dead(left("b", 2));
         assertThat(reporters()).isEmpty();
     }
 
     @Test
     void theStateOfAnotherNodeDoesNotSayWhichNodeNoticedTheSilence() {
-        membership.merge(List.of(known("b", 1, NodeState.DEAD)), () -> {});
+        rig.intake.merge(List.of(known("b", 1, NodeState.DEAD)), () -> {});
         assertThat(rig.state("b")).isEqualTo(NodeState.SUSPECT);
         assertThat(reporters()).isEmpty();
         rig.advanceMillis(60_000);
@@ -68,7 +67,7 @@ class ReportersTest {
 
     @Test
     void aRefusedConnectionIsReportedUntilItNoLongerCounts() {
-        membership.suspect(new Suspect(1, "b", "c", true));
+        rig.intake.suspect(new Suspect(1, "b", "c", true));
         assertThat(reporters()).containsExactly("c");
         rig.advanceMillis(4_000);
         assertThat(reporters()).isEmpty();
@@ -77,7 +76,7 @@ class ReportersTest {
     @Test
     void aFloodOfForgedReportersIsNotRemembered() {
         for (int i = 0; i < 100; i++) {
-            membership.suspect(suspect("b", 1, "x" + i));
+            rig.intake.suspect(suspect("b", 1, "x" + i));
         }
         assertThat(reporters()).hasSize(8).startsWith("x0", "x1");
     }

@@ -53,6 +53,8 @@ final class Rig {
     final BroadcastQueue news;
     final BadInput badInput;
     final Membership membership;
+    final OwnState own;
+    final Intake intake;
     final StreamClient streamClient;
     final Warnings warnings;
     final PendingAcks pendingAcks;
@@ -69,6 +71,14 @@ final class Rig {
     }
 
     Rig(UnaryOperator<MemberlistConfigBuilder> settings) {
+        this(settings, delegate -> delegate, null);
+    }
+
+    /** Changes the application's delegates, and the way in which they are called unless that is null. */
+    Rig(
+            UnaryOperator<MemberlistConfigBuilder> settings,
+            UnaryOperator<CompositeDelegate> delegates,
+            DelegateCalls calls) {
         net.setLatency(Duration.ZERO);
         config = settings.apply(MemberlistConfig.lan("a")).build();
         codec = new MsgpackCodec(config.framing().limits());
@@ -79,9 +89,11 @@ final class Rig {
                 config,
                 new Environment(
                         loop, transport, net.resolver(), random, new SplittableRandom(8), new DirectDispatcher()),
-                application.delegate(),
+                delegates.apply(application.delegate()),
                 MemberlistNode.NOBODY,
-                new DelegateCalls.Inline(application.delegate().events()),
+                calls != null
+                        ? calls
+                        : new DelegateCalls.Inline(application.delegate().events()),
                 metrics);
         table = parts.table;
         health = parts.health;
@@ -90,6 +102,8 @@ final class Rig {
         gossiper = parts.gossiper;
         badInput = parts.badInput;
         membership = parts.membership;
+        own = parts.own;
+        intake = parts.intake;
         streamClient = parts.streamClient;
         warnings = parts.warnings;
         pendingAcks = parts.pendingAcks;
@@ -102,7 +116,7 @@ final class Rig {
         streamServer = parts.streamServer;
         news = queues.get(0);
         transport.start(parts);
-        membership.announce(Say.addressOf("a"), Bytes.EMPTY, () -> {});
+        own.announce(Say.addressOf("a"), Bytes.EMPTY, () -> {});
         forget();
     }
 
@@ -119,7 +133,7 @@ final class Rig {
     /** A member with incarnation 1, whose announcement has already been gossiped. */
     Peer peer(String name) {
         Peer peer = stranger(name);
-        membership.alive(Say.alive(name, 1));
+        intake.alive(Say.alive(name, 1));
         parts.reachability.stop(); // the first member starts this check
         forget();
         return peer;
@@ -143,7 +157,7 @@ final class Rig {
     }
 
     long incarnation(String name) {
-        return entry(name).incarnation;
+        return entry(name).incarnation();
     }
 
     /** The queued membership gossip; each call counts as one transmission. */

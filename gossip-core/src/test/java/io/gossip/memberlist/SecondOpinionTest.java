@@ -23,7 +23,7 @@ class SecondOpinionTest {
     @Test
     void anotherMemberIsAskedBeforeTheVerdict() {
         Peer c = rig.peer("c");
-        rig.membership.suspect(suspect("b", 1, "d"));
+        rig.intake.suspect(suspect("b", 1, "d"));
         rig.forget();
         rig.advanceMillis(3499);
         assertThat(c.heard).isEmpty();
@@ -38,7 +38,7 @@ class SecondOpinionTest {
     @Test
     void memberThatKnowsBetterPreventsTheVerdict() {
         Peer c = rig.peer("c");
-        rig.membership.suspect(suspect("b", 1, "d"));
+        rig.intake.suspect(suspect("b", 1, "d"));
         rig.advanceMillis(3600);
         c.tells(alive("b", 2));
         rig.advanceMillis(10_000);
@@ -48,7 +48,7 @@ class SecondOpinionTest {
     @Test
     void silentMemberDoesNotDelayTheVerdict() {
         rig.peer("c");
-        rig.membership.suspect(suspect("b", 1, "d"));
+        rig.intake.suspect(suspect("b", 1, "d"));
         rig.advanceMillis(3999);
         assertThat(rig.state("b")).isEqualTo(NodeState.SUSPECT);
         rig.advanceMillis(1);
@@ -58,8 +58,8 @@ class SecondOpinionTest {
     @Test
     void aNodeThatSuspectsSeveralMembersAsksTheSuspectsAsWell() {
         rig.peers("c", "e");
-        rig.membership.suspect(suspect("b", 1, "d"));
-        rig.membership.suspect(suspect("e", 1, "d"));
+        rig.intake.suspect(suspect("b", 1, "d"));
+        rig.intake.suspect(suspect("e", 1, "d"));
         rig.forget();
         rig.advanceMillis(3500);
         assertThat(b.heard(Suspect.class)).containsExactly(new Suspect(1, "b", "d"));
@@ -69,7 +69,7 @@ class SecondOpinionTest {
     void aNodeThatDoubtsItsHealthAsksTheSuspectAsWell() {
         Peer c = rig.peer("c");
         rig.health.adjust(1);
-        rig.membership.suspect(suspect("b", 1, "d"));
+        rig.intake.suspect(suspect("b", 1, "d"));
         rig.forget();
         rig.advanceMillis(3500);
         assertThat(b.heard(Ping.class)).extracting(Ping::node).containsExactly("b");
@@ -81,9 +81,9 @@ class SecondOpinionTest {
     void memberThatIsSuspectedTooIsNotAskedAboutOthers() {
         Peer c = rig.peer("c");
         Peer d = rig.peer("d");
-        rig.membership.suspect(suspect("c", 1, "d"));
+        rig.intake.suspect(suspect("c", 1, "d"));
         rig.advanceMillis(100);
-        rig.membership.suspect(suspect("b", 1, "d"));
+        rig.intake.suspect(suspect("b", 1, "d"));
         rig.forget();
         rig.advanceMillis(4500);
         assertThat(c.heard(Suspect.class)).extracting(Suspect::node).doesNotContain("b");
@@ -92,7 +92,7 @@ class SecondOpinionTest {
 
     @Test
     void suspectIsAskedIfNoOtherMemberIsAlive() {
-        rig.membership.suspect(suspect("b", 1, "a"));
+        rig.intake.suspect(suspect("b", 1, "a"));
         rig.forget();
         rig.advanceMillis(3500);
         assertThat(b.heard(Ping.class)).extracting(Ping::node).containsExactly("b");
@@ -102,7 +102,7 @@ class SecondOpinionTest {
     @Test
     void theNodeThatRaisedTheSuspicionAsksTheSuspectItself() {
         Peer c = rig.peer("c");
-        rig.membership.suspect(suspect("b", 1, "a"));
+        rig.intake.suspect(suspect("b", 1, "a"));
         rig.forget();
         rig.advanceMillis(3500);
         assertThat(b.heard(Ping.class)).extracting(Ping::node).containsExactly("b");
@@ -115,14 +115,14 @@ class SecondOpinionTest {
         Rig suspect = new Rig(settings -> settings.gossipInterval(Duration.ZERO));
         Peer asking = suspect.peer("c");
         if (hasRefutedBefore) {
-            suspect.membership.suspect(suspect("a", 1, "d"));
+            suspect.intake.suspect(suspect("a", 1, "d"));
             suspect.forget();
         }
         asking.tells(suspect("a", 1, "d"), new Ping(7, "a", null, "c"));
         suspect.advanceMillis(1);
         assertThat(asking.heard)
                 .extracting(Peer.Heard::wholePacket)
-                .contains(List.of(suspect.membership.ownAnnouncement()));
+                .contains(List.of(suspect.table.self().announcement()));
         assertThat(suspect.incarnation("a")).isEqualTo(2);
     }
 
@@ -143,7 +143,7 @@ class SecondOpinionTest {
         Peer c = small.peer("c");
         String name = "b".repeat(200);
         small.peer(name);
-        small.membership.suspect(suspect(name, 1, "d".repeat(240)));
+        small.intake.suspect(suspect(name, 1, "d".repeat(240)));
         small.forget();
         small.advanceMillis(3500);
         return c.heard(Ping.class).size();
@@ -152,8 +152,8 @@ class SecondOpinionTest {
     @Test
     void noMemberIsAskedAfterARefutation() {
         Peer c = rig.peer("c");
-        rig.membership.suspect(suspect("b", 1, "d"));
-        rig.membership.alive(alive("b", 2));
+        rig.intake.suspect(suspect("b", 1, "d"));
+        rig.intake.alive(alive("b", 2));
         rig.forget();
         rig.advanceMillis(10_000);
         assertThat(c.heard(Ping.class)).isEmpty();
@@ -164,7 +164,7 @@ class SecondOpinionTest {
         Rig silent = new Rig(settings -> settings.suspicionConfirmations(0).without(Refinement.SECOND_OPINION));
         silent.peer("b");
         Peer c = silent.peer("c");
-        silent.membership.suspect(suspect("b", 1, "d"));
+        silent.intake.suspect(suspect("b", 1, "d"));
         silent.forget();
         silent.advanceMillis(10_000);
         assertThat(c.heard(Ping.class)).isEmpty();

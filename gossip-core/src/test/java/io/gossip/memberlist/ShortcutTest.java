@@ -21,7 +21,7 @@ class ShortcutTest {
     void whatAProbeFindsReachesEveryLiveMember() {
         List<Peer> peers = peers(20);
         peers.forEach(Peer::answersPings);
-        rig.membership.alive(Say.alive("z", 1)); // its host refuses connections
+        rig.intake.alive(Say.alive("z", 1)); // its host refuses connections
         rig.forget();
         probe("z", false);
         assertThat(peers)
@@ -40,7 +40,7 @@ class ShortcutTest {
     @Test
     void aConfirmationIsOnlyGossiped() {
         List<Peer> peers = peers(20);
-        rig.membership.suspect(suspect("b", 1, "c"));
+        rig.intake.suspect(suspect("b", 1, "c"));
         probe("b", false);
         assertThat(peers).allMatch(peer -> sentAlone(peer).isEmpty());
     }
@@ -49,8 +49,8 @@ class ShortcutTest {
     @Test
     void suspectsAreSentNothing() {
         Peer suspect = peers(20).get(0);
-        rig.membership.suspect(suspect("b", 1, "c"));
-        rig.membership.suspect(suspect("a", 1, "c"));
+        rig.intake.suspect(suspect("b", 1, "c"));
+        rig.intake.suspect(suspect("a", 1, "c"));
         rig.advanceMillis(1);
         assertThat(suspect.heard).isEmpty();
     }
@@ -59,11 +59,11 @@ class ShortcutTest {
     void aRefutationReachesEveryLiveMemberEvenAfterManySuspicions() {
         List<Peer> peers = peers(20);
         peers.subList(0, 10).forEach(peer -> rig.probeTools.shortcut().accused(suspect(peer.name, 1, "a")));
-        rig.membership.suspect(suspect("a", 1, "b"));
+        rig.intake.suspect(suspect("a", 1, "b"));
         rig.advanceMillis(1);
         assertThat(peers.subList(10, 20)).allSatisfy(peer -> {
             assertThat(peer.heard(Suspect.class)).hasSize(4);
-            assertThat(peer.heard(Alive.class)).containsExactly(rig.membership.ownAnnouncement());
+            assertThat(peer.heard(Alive.class)).containsExactly(rig.table.self().announcement());
         });
     }
 
@@ -71,7 +71,7 @@ class ShortcutTest {
     void membersGetAHundredPacketsASecondIfAllKeepRefuting() {
         Peer member = peers(19).get(0);
         for (int millis = 0; millis < 10_000; millis += 10) {
-            rig.membership.suspect(suspect("a", rig.incarnation("a"), "c"));
+            rig.intake.suspect(suspect("a", rig.incarnation("a"), "c"));
             rig.advanceMillis(10);
         }
         assertThat(20 * member.heard(Alive.class).size()).isBetween(1000, 1100);

@@ -34,11 +34,11 @@ class UntrustedTextTest {
     void escapesNamesInRejectedMessages() {
         Rig rig = new Rig(settings ->
                 settings.allowedNetworks(List.of(Cidr.parse("10.0.0.0/24"))).maxMembers(2));
-        rig.membership.alive(alive(FORGED, 0));
-        rig.membership.alive(alive(FORGED, 1, new Versions(3, 2, 2, 0, 0, 0)));
-        rig.membership.alive(alive(FORGED, 1, Say.address("10.9.9.9", 1)));
-        rig.membership.alive(alive("c", 1));
-        rig.membership.alive(alive(FORGED, 1));
+        rig.intake.alive(alive(FORGED, 0));
+        rig.intake.alive(alive(FORGED, 1, new Versions(3, 2, 2, 0, 0, 0)));
+        rig.intake.alive(alive(FORGED, 1, Say.address("10.9.9.9", 1)));
+        rig.intake.alive(alive("c", 1));
+        rig.intake.alive(alive(FORGED, 1));
         assertThat(log.messagesOf("BadInput")).hasSize(4).allMatch(line -> line.contains("'" + SHOWN + "'"));
     }
 
@@ -53,11 +53,12 @@ class UntrustedTextTest {
     @Test
     void escapesNamesOfConflictingSuspectedAndDeadMembers() {
         Rig rig = new Rig();
-        rig.membership.alive(alive(FORGED, 1));
-        rig.membership.alive(alive(FORGED, 2, Say.address("10.9.9.9", 1)));
-        rig.membership.suspect(suspect(FORGED, 1, FORGED));
-        assertThat(log.messagesOf("Membership")).hasSize(2).allMatch(line -> line.contains(SHOWN));
-        rig.membership.alive(alive(FORGED, 2));
+        rig.intake.alive(alive(FORGED, 1));
+        rig.intake.alive(alive(FORGED, 2, Say.address("10.9.9.9", 1)));
+        rig.intake.suspect(suspect(FORGED, 1, FORGED));
+        assertThat(log.messagesOf("Claims")).singleElement().asString().contains(SHOWN);
+        assertThat(log.messagesOf("Membership")).singleElement().asString().contains(SHOWN);
+        rig.intake.alive(alive(FORGED, 2));
         rig.failureDetector.start(0);
         rig.antiEntropy.start(0);
         rig.advanceMillis(60_000);
@@ -71,7 +72,7 @@ class UntrustedTextTest {
     @Test
     void escapesNamesOfMembersThatPushPullCannotReach() {
         Rig rig = new Rig(settings -> settings.probeInterval(Duration.ZERO));
-        rig.membership.alive(alive(FORGED, 1));
+        rig.intake.alive(alive(FORGED, 1));
         rig.antiEntropy.start(0);
         rig.advanceMillis(120_000);
         assertThat(log.messagesOf("AntiEntropy")).isNotEmpty().allMatch(line -> line.contains(SHOWN));

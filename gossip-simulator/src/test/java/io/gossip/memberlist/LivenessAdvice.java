@@ -1,6 +1,5 @@
 package io.gossip.memberlist;
 
-import io.gossip.wire.Bytes;
 import io.gossip.wire.Message;
 import io.gossip.wire.Message.Alive;
 import io.gossip.wire.Message.Dead;
@@ -22,18 +21,18 @@ public final class LivenessAdvice {
     /** L1: suspects no member by itself. */
     public static final class Trusting {
         @Advice.OnMethodEnter(skipOn = Advice.OnNonDefaultValue.class)
-        static boolean enter(@Advice.This Membership membership, @Advice.Argument(0) Suspect message) {
-            return message.from().equals(membership.self().name);
+        static boolean enter(@Advice.FieldValue("table") MemberTable table, @Advice.Argument(0) Suspect message) {
+            return message.from().equals(table.self().name);
         }
     }
 
     /** L2: refutes without announcing it. */
     public static final class Mute {
         @Advice.OnMethodEnter(skipOn = Advice.OnNonDefaultValue.class)
-        static boolean enter(@Advice.This Membership membership, @Advice.Argument(1) Message message) {
+        static boolean enter(@Advice.FieldValue("table") MemberTable table, @Advice.Argument(1) Message message) {
             return message instanceof Alive alive
                     && alive.incarnation() > 1
-                    && alive.node().equals(membership.self().name);
+                    && alive.node().equals(table.self().name);
         }
     }
 
@@ -106,15 +105,15 @@ public final class LivenessAdvice {
                 @Advice.Argument(0) Alive message,
                 @Advice.This MemberEntry entry,
                 @Advice.Return(readOnly = false) boolean news) {
-            news = news && (entry.isGone() || entry.meta.equals(message.meta()));
+            news = news && (entry.isGone() || entry.meta().equals(message.meta()));
         }
     }
 
     /** L6: does not pass on the announcements of other nodes. */
     public static final class Secretive {
         @Advice.OnMethodEnter(skipOn = Advice.OnNonDefaultValue.class)
-        static boolean enter(@Advice.This Membership membership, @Advice.Argument(1) Message message) {
-            return message instanceof Alive alive && !alive.node().equals(membership.self().name);
+        static boolean enter(@Advice.FieldValue("table") MemberTable table, @Advice.Argument(1) Message message) {
+            return message instanceof Alive alive && !alive.node().equals(table.self().name);
         }
     }
 
@@ -138,8 +137,7 @@ public final class LivenessAdvice {
     public static final class Talkative {
         @Advice.OnMethodEnter
         static void enter(@Advice.FieldValue("tools") Probe.Tools tools) {
-            MemberEntry self = tools.membership().self();
-            tools.membership().announce(self.address, Bytes.EMPTY, NOTHING);
+            tools.membership().reannounceSelf(tools.table().self().incarnation() + 1);
         }
     }
 
@@ -147,9 +145,9 @@ public final class LivenessAdvice {
     public static final class SeldomTalkative {
         @Advice.OnMethodEnter
         static void enter(@Advice.FieldValue("tools") Probe.Tools tools) {
-            MemberEntry self = tools.membership().self();
+            MemberEntry self = tools.table().self();
             if (self.name.equals("n1")) {
-                tools.sender().send(new Message.Nack(0), self.address.socketAddress(), PacketSender.NO_LISTENER);
+                tools.sender().send(new Message.Nack(0), self.address().socketAddress(), PacketSender.NO_LISTENER);
             }
         }
     }
@@ -165,9 +163,9 @@ public final class LivenessAdvice {
             int others = 0;
             for (MemberEntry entry : table.entries()) {
                 if (!entry.isGone() && !entry.name.equals(message.node())) {
-                    boolean alike = entry.versions.protocolCurrent()
+                    boolean alike = entry.versions().protocolCurrent()
                                     == message.versions().protocolCurrent()
-                            && entry.versions.delegateCurrent()
+                            && entry.versions().delegateCurrent()
                                     == message.versions().delegateCurrent();
                     same += alike ? 1 : 0;
                     others += alike ? 0 : 1;
@@ -180,8 +178,8 @@ public final class LivenessAdvice {
     /** L15: ignores leaves. */
     public static final class Faithful {
         @Advice.OnMethodEnter(skipOn = Advice.OnNonDefaultValue.class)
-        static boolean enter(@Advice.This Membership membership, @Advice.Argument(0) Dead message) {
-            return message.isLeave() && !message.node().equals(membership.self().name);
+        static boolean enter(@Advice.FieldValue("table") MemberTable table, @Advice.Argument(0) Dead message) {
+            return message.isLeave() && !message.node().equals(table.self().name);
         }
     }
 

@@ -6,7 +6,6 @@ import io.gossip.wire.Message.Dead;
 import io.gossip.wire.Message.Ping;
 import io.gossip.wire.Message.Suspect;
 import io.gossip.wire.NodeState;
-import io.gossip.wire.Versions;
 import io.gossip.wire.WireOutput;
 import java.net.InetSocketAddress;
 import java.util.Collections;
@@ -33,8 +32,8 @@ public final class MutantAdvice {
         @Advice.OnMethodEnter
         static void enter(@Advice.FieldValue("tools") Probe.Tools tools, @Advice.Argument(0) String name) {
             MemberEntry called = tools.table().get(name);
-            if (called != null && called != tools.membership().self()) {
-                tools.membership().suspect(new Suspect(called.incarnation, name, "a caller"));
+            if (called != null && called != tools.table().self()) {
+                tools.membership().suspect(new Suspect(called.incarnation(), name, "a caller"));
             }
         }
     }
@@ -46,7 +45,7 @@ public final class MutantAdvice {
                 @Advice.Argument(0) Alive message,
                 @Advice.This MemberEntry entry,
                 @Advice.Return(readOnly = false) boolean news) {
-            news = message.incarnation() != entry.incarnation;
+            news = message.incarnation() != entry.incarnation();
         }
     }
 
@@ -56,7 +55,7 @@ public final class MutantAdvice {
         static boolean enter(@Advice.FieldValue("table") MemberTable table, @Advice.Argument(0) Suspect message) {
             MemberEntry entry = table.get(message.node());
             Suspicion running = entry == null ? null : entry.suspicion();
-            if (running == null || message.incarnation() <= entry.incarnation) {
+            if (running == null || message.incarnation() <= entry.incarnation()) {
                 return false;
             }
             running.confirm(message.from());
@@ -125,8 +124,11 @@ public final class MutantAdvice {
     /** S12: takes a suspicion for a death. */
     public static final class Rash {
         @Advice.OnMethodEnter(skipOn = Advice.OnNonDefaultValue.class)
-        static boolean enter(@Advice.This Membership membership, @Advice.Argument(0) Suspect message) {
-            if (message.node().equals(membership.self().name)) {
+        static boolean enter(
+                @Advice.This Membership membership,
+                @Advice.FieldValue("table") MemberTable table,
+                @Advice.Argument(0) Suspect message) {
+            if (message.node().equals(table.self().name)) {
                 return false;
             }
             membership.dead(new Dead(message.incarnation(), message.node(), message.from()));
@@ -181,7 +183,7 @@ public final class MutantAdvice {
             }
             if (!told) {
                 told = true;
-                sender.sendAlone(List.of(self.announcement()), source, self.versions, PacketSender.NO_LISTENER);
+                sender.sendAlone(List.of(self.announcement()), source, self.versions(), PacketSender.NO_LISTENER);
             }
             return true;
         }
@@ -196,7 +198,7 @@ public final class MutantAdvice {
                 @Advice.FieldValue("told") boolean told,
                 @Advice.FieldValue("sender") PacketSender sender) {
             if (told) {
-                sender.sendAlone(List.of(accused.announcement()), source, accused.versions, PacketSender.NO_LISTENER);
+                sender.sendAlone(List.of(accused.announcement()), source, accused.versions(), PacketSender.NO_LISTENER);
             }
         }
     }
@@ -211,8 +213,8 @@ public final class MutantAdvice {
                 @Advice.FieldValue("table") MemberTable table,
                 @Advice.FieldValue("sender") PacketSender sender) {
             MemberEntry entry = table.get(node);
-            if (entry != null && entry.state() == NodeState.ALIVE && incarnation < entry.incarnation) {
-                sender.sendAlone(List.of(entry.announcement()), source, entry.versions, PacketSender.NO_LISTENER);
+            if (entry != null && entry.state() == NodeState.ALIVE && incarnation < entry.incarnation()) {
+                sender.sendAlone(List.of(entry.announcement()), source, entry.versions(), PacketSender.NO_LISTENER);
             }
         }
     }
@@ -227,13 +229,13 @@ public final class MutantAdvice {
                 @Advice.FieldValue("config") MemberlistConfig config,
                 @Advice.FieldValue("sender") PacketSender sender) {
             MemberEntry self = table.get(config.name());
-            Suspect suspicion = new Suspect(suspect.incarnation, suspect.name, accuser);
-            Ping ping = new Ping(0, suspect.name, self.address, self.name);
+            Suspect suspicion = new Suspect(suspect.incarnation(), suspect.name, accuser);
+            Ping ping = new Ping(0, suspect.name, self.address(), self.name);
             for (int i = 0; i < 20; i++) {
                 sender.sendAlone(
                         List.of(suspicion, ping),
-                        suspect.address.socketAddress(),
-                        suspect.versions,
+                        suspect.address().socketAddress(),
+                        suspect.versions(),
                         PacketSender.NO_LISTENER);
             }
         }
@@ -241,16 +243,18 @@ public final class MutantAdvice {
 
     /** S16: calls back twice for one packet. */
     public static final class Hoarse {
-        @Advice.OnMethodEnter
-        static void enter(
-                @Advice.Argument(0) Suspect objection,
-                @Advice.Argument(1) Versions receiver,
-                @Advice.FieldValue("table") MemberTable table,
+        @Advice.OnMethodExit
+        static void exit(
+                @Advice.Argument(0) Alive announced,
+                @Advice.Return Suspect objection,
                 @Advice.FieldValue("returnerTold") boolean returnerTold,
                 @Advice.FieldValue("sender") PacketSender sender) {
-            MemberEntry entry = table.get(objection.node());
-            if (!returnerTold && entry != null) {
-                sender.sendAlone(List.of(objection), entry.address.socketAddress(), receiver, PacketSender.NO_LISTENER);
+            if (!returnerTold && objection != null) {
+                sender.sendAlone(
+                        List.of(objection),
+                        announced.address().socketAddress(),
+                        announced.versions(),
+                        PacketSender.NO_LISTENER);
             }
         }
     }
@@ -265,7 +269,7 @@ public final class MutantAdvice {
                 @Advice.Return(readOnly = false) Suspect objection) {
             MemberEntry entry = table.get(announced.node());
             if (entry != null && entry.state() == NodeState.DEAD && !entry.isNews(announced)) {
-                objection = new Suspect(Math.max(entry.incarnation, entry.accused), entry.name, config.name());
+                objection = new Suspect(entry.refutableIncarnation(), entry.name, config.name());
             }
         }
     }
@@ -281,9 +285,9 @@ public final class MutantAdvice {
             MemberEntry entry = table.get(announced.node());
             if (entry != null
                     && entry.state() == NodeState.LEFT
-                    && !entry.address.equals(announced.address())
-                    && announced.incarnation() <= entry.incarnation) {
-                objection = new Suspect(Math.max(entry.incarnation, entry.accused), entry.name, config.name());
+                    && !entry.address().equals(announced.address())
+                    && announced.incarnation() <= entry.incarnation()) {
+                objection = new Suspect(entry.refutableIncarnation(), entry.name, config.name());
             }
         }
     }
@@ -366,12 +370,12 @@ public final class MutantAdvice {
     public static final class Touchy {
         @Advice.OnMethodEnter
         static void enter(
-                @Advice.FieldValue("membership") Membership membership,
+                @Advice.FieldValue("intake") Intake intake,
                 @Advice.FieldValue("table") MemberTable table,
                 @Advice.FieldValue("source") InetSocketAddress source) {
             for (MemberEntry entry : table.entries()) {
-                if (entry.address.socketAddress().equals(source)) {
-                    membership.suspect(new Suspect(entry.incarnation, entry.name, membership.self().name));
+                if (entry.address().socketAddress().equals(source)) {
+                    intake.suspect(new Suspect(entry.incarnation(), entry.name, table.self().name));
                     return;
                 }
             }

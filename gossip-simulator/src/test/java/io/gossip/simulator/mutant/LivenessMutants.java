@@ -90,7 +90,7 @@ final class LivenessMutants {
                         "a leave never ends",
                         List.of(
                                 weave("MemberlistNode.leave", LivenessAdvice.Patient.class),
-                                weave("Membership.leave", LivenessAdvice.Deaf.class)),
+                                weave("OwnState.leave", LivenessAdvice.Deaf.class)),
                         "nodes 5" + HASTY + ", drills last-leaves: ",
                         1),
                 new Mutant(
@@ -120,7 +120,7 @@ final class LivenessMutants {
                 new Mutant(
                         "L8",
                         "nodes ignore what is said of them",
-                        replace("Membership.contradictsSelf", FixedValue.value(false)),
+                        replace("OwnState.contradictsSelf", FixedValue.value(false)),
                         "nodes 5" + HASTY + ", drills restart: meta 100% 9 at 1s for 1s",
                         3),
                 new Mutant(

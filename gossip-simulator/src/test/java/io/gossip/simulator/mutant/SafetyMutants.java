@@ -49,7 +49,7 @@ final class SafetyMutants {
                 new Mutant(
                         "S2",
                         "accusations of nodes that are gone are not remembered",
-                        replace("Membership.accuse", StubMethod.INSTANCE),
+                        replace("MemberEntry.accuse", StubMethod.INSTANCE),
                         "nodes 8, profile hasty, packet 1400: flip 4s 1s partition 50% at 1s for 40s; "
                                 + "delay uniform 0s 2s at 1s for 40s; restart 50% 300ms 2s at 1s for 30s",
                         5),
@@ -87,19 +87,15 @@ final class SafetyMutants {
                 new Mutant(
                         "S5",
                         "an accusation of oneself is one like any other",
-                        replace("Membership.isSelf", FixedValue.value(false)),
+                        replace("Intake.isSelf", FixedValue.value(false)),
                         "nodes 8" + CUTS,
                         1),
                 new Mutant(
-                        "S6",
-                        "no node refutes",
-                        replace("Membership.refute", StubMethod.INSTANCE),
-                        "nodes 8" + CUTS,
-                        1),
+                        "S6", "no node refutes", replace("OwnState.refute", StubMethod.INSTANCE), "nodes 8" + CUTS, 1),
                 new Mutant(
                         "S7",
                         "new meta comes with the old incarnation",
-                        weave("Membership.announce", MutantAdvice.SameIncarnation.class),
+                        weave("OwnState.announce", MutantAdvice.SameIncarnation.class),
                         "nodes 8" + LAN + "meta 50% 100 at 5s for 10s",
                         1),
                 new Mutant(
@@ -201,19 +197,19 @@ final class SafetyMutants {
                 new Mutant(
                         "S16",
                         "calls back twice for one packet",
-                        weave("Corrections.returned", MutantAdvice.Hoarse.class),
+                        weave("Corrections.objection", MutantAdvice.Hoarse.class),
                         "nodes 8" + ECHOES,
                         3),
                 new Mutant(
                         "S16",
                         "calls back the recently dead",
-                        weave("Membership.objection", MutantAdvice.Mourning.class),
+                        weave("Corrections.objection", MutantAdvice.Mourning.class),
                         "nodes 8" + ECHOES,
                         3),
                 new Mutant(
                         "S16",
                         "calls back a node that is somewhere else",
-                        weave("Membership.objection", MutantAdvice.Elsewhere.class),
+                        weave("Corrections.objection", MutantAdvice.Elsewhere.class),
                         "nodes 8" + ECHOES,
                         3),
                 new Mutant(
