@@ -10,7 +10,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** The code follows the layers and bans of the architecture. */
 class ArchitectureTest {
 
-    private static final JavaClasses CODE = new ClassFileImporter().importPath("target/classes");
+    static final JavaClasses CODE = new ClassFileImporter().importPath("target/classes");
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("rules")

@@ -2,6 +2,7 @@ package io.gossip;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.tngtech.archunit.core.domain.JavaClass;
 import io.gossip.memberlist.InputConfig;
 import io.gossip.memberlist.MemberlistConfig;
 import io.gossip.transport.netty.NettyTransportConfig;
@@ -77,17 +78,13 @@ class LimitsDocumentationTest {
                 return config.getClass().getMethod(name).invoke(config);
             }
         }
-        for (String subpackage : List.of("wire", "memberlist", "serf", "runtime")) {
-            try {
-                Field constant =
-                        Class.forName("io.gossip." + subpackage + "." + type).getDeclaredField(name);
-                constant.setAccessible(true);
-                return constant.get(null);
-            } catch (ClassNotFoundException e) {
-                // in another package
-            }
-        }
-        throw new ClassNotFoundException(type);
+        JavaClass owner = ArchitectureTest.CODE.stream()
+                .filter(each -> each.isTopLevelClass() && each.getSimpleName().equals(type))
+                .findFirst()
+                .orElseThrow(() -> new ClassNotFoundException(type));
+        Field constant = owner.reflect().getDeclaredField(name);
+        constant.setAccessible(true);
+        return constant.get(null);
     }
 
     private static String text(Object value) {

@@ -4,6 +4,7 @@ import static io.gossip.runtime.Settings.LONGEST;
 import static io.gossip.runtime.Settings.atLeast;
 import static io.gossip.runtime.Settings.notNegative;
 
+import io.gossip.internal.Internal;
 import java.net.InetAddress;
 import java.time.Duration;
 import java.util.List;
@@ -38,12 +39,13 @@ public record AdmissionConfig(
     }
 
     /**
-     * Checks whether a node may have this address (section 13, CIDRsAllowed).
+     * Checks whether a node may have this address (section 13, CIDRsAllowed). Not for applications: it may change in any release.
      *
      * @param address an IP address
      * @return true if no networks are configured or one of them contains the address
      */
-    boolean allows(InetAddress address) {
+    @Internal
+    public boolean allows(InetAddress address) {
         if (allowedNetworks.isEmpty()) {
             return true;
         }

@@ -55,7 +55,7 @@ public final class BroadcastQueue {
     private int longest = Integer.MAX_VALUE;
 
     /**
-     * Creates an empty queue.
+     * Creates an empty queue. May change in any release.
      *
      * @param encoder encodes messages as they appear in a packet
      * @param retransmitMultiplier see {@link MemberlistConfigBuilder#retransmitMultiplier}
@@ -63,7 +63,7 @@ public final class BroadcastQueue {
      * @param nodes size of the cluster
      * @param onNews called when a message is added
      */
-    BroadcastQueue(
+    public BroadcastQueue(
             Function<Message, Bytes> encoder,
             int retransmitMultiplier,
             IntSupplier maxLength,
@@ -131,13 +131,27 @@ public final class BroadcastQueue {
         return true;
     }
 
-    /** Queues a message. If it has a name, it replaces the queued one with the same name. */
-    boolean add(@Nullable String name, Message message, Runnable finished) {
+    /**
+     * Queues any message. May change in any release.
+     *
+     * @param name unless it is null, the message replaces the queued one with the same name
+     * @param message the message
+     * @param finished as for the other methods
+     * @return as for the other methods
+     */
+    public boolean add(@Nullable String name, Message message, Runnable finished) {
         return addEncoded(name, encoder.apply(message), finished);
     }
 
-    /** Like {@code add}, for a message that is already encoded. */
-    boolean addEncoded(@Nullable String name, Bytes message, Runnable finished) {
+    /**
+     * Queues a message that is already encoded. May change in any release.
+     *
+     * @param name unless it is null, the message replaces the queued one with the same name
+     * @param message as it appears in a packet
+     * @param finished as for the other methods
+     * @return as for the other methods
+     */
+    public boolean addEncoded(@Nullable String name, Bytes message, Runnable finished) {
         if (!fits(message)) {
             return false;
         }
@@ -165,14 +179,14 @@ public final class BroadcastQueue {
 
     /**
      * Takes as many messages as fit into a packet and counts each of them as sent once. The caller must call
-     * {@link #packetSent} after sending the packet.
+     * {@link #packetSent} after sending the packet. May change in any release.
      *
      * @param into receives the encoded messages
      * @param overhead additional bytes that each message needs
      * @param budget available bytes
      * @return bytes that are left
      */
-    int take(List<Bytes> into, int overhead, int budget) {
+    public int take(List<Bytes> into, int overhead, int budget) {
         dropWhatFitsNoLonger();
         int limit = retransmitLimit(retransmitMultiplier, nodes.getAsInt());
         int left = budget;
@@ -216,8 +230,12 @@ public final class BroadcastQueue {
         return multiplier * digits;
     }
 
-    /** The length of the longest message that waits; 0 if there is none. */
-    int longestQueued() {
+    /**
+     * The length of the longest message that waits. May change in any release.
+     *
+     * @return 0 if there is none
+     */
+    public int longestQueued() {
         int length = 0;
         for (Iterator<Item> rest = items.iterator(); rest.hasNext(); ) {
             Item first = rest.next(); // the longest of those that were sent equally often
@@ -234,9 +252,9 @@ public final class BroadcastQueue {
 
     /**
      * Reports the messages that were taken for the last time as finished. This must not happen earlier, because a
-     * leaving node shuts down as soon as its leave message is finished.
+     * leaving node shuts down as soon as its leave message is finished. May change in any release.
      */
-    void packetSent() {
+    public void packetSent() {
         for (Item item = sentOften.poll(); item != null; item = sentOften.poll()) {
             finish(item); // the callback may use this queue
         }
@@ -273,8 +291,8 @@ public final class BroadcastQueue {
         return true;
     }
 
-    /** Finishes the messages that were sent at least once, because no other node is left to receive them. */
-    void finishTold() {
+    /** Finishes the messages that were sent at least once, because no other node is left to receive them. May change in any release. */
+    public void finishTold() {
         while (!items.isEmpty() && items.last().transmits > 0) {
             finish(items.pollLast());
         }

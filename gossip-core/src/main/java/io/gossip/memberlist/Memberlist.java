@@ -1,5 +1,8 @@
 package io.gossip.memberlist;
 
+import io.gossip.memberlist.internal.delegate.DelegateCalls;
+import io.gossip.memberlist.internal.delegate.PublishedNodes;
+import io.gossip.memberlist.internal.probe.RoundTrip;
 import io.gossip.runtime.Inbox;
 import io.gossip.runtime.NamedList;
 import io.gossip.runtime.Outbox;

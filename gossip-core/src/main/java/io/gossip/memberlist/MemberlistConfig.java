@@ -1,5 +1,6 @@
 package io.gossip.memberlist;
 
+import io.gossip.internal.Internal;
 import io.gossip.runtime.ConfigurationException;
 import io.gossip.runtime.Settings;
 import io.gossip.wire.Address;
@@ -181,7 +182,14 @@ public record MemberlistConfig(
         return new MemberlistConfigBuilder(this);
     }
 
-    boolean has(Refinement refinement) {
+    /**
+     * Whether a refinement is enabled. Not for applications: it may change in any release.
+     *
+     * @param refinement the refinement
+     * @return true unless it was switched off
+     */
+    @Internal
+    public boolean has(Refinement refinement) {
         return refinements.contains(refinement);
     }
 

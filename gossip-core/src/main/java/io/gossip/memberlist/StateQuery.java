@@ -1,8 +1,9 @@
 package io.gossip.memberlist;
 
 import io.gossip.internal.Internal;
+import io.gossip.memberlist.internal.join.Joiner;
+import io.gossip.memberlist.internal.link.StreamClient;
 import io.gossip.runtime.EventLoop;
-import io.gossip.runtime.LogLimiter;
 import io.gossip.transport.Resolver;
 import io.gossip.transport.Transport;
 import io.gossip.wire.Bytes;
@@ -69,7 +70,7 @@ public final class StateQuery {
             Resolver resolver,
             RandomGenerator nonces,
             Predicate<Collection<Node>> enough) {
-        StreamClient streams = streams(config, loop, transport, nonces);
+        StreamClient streams = StreamClient.withoutNode(config, loop, transport, nonces);
         StateQuery query = new StateQuery(streams, config.streams().timeout().toNanos(), enough);
         int port = transport.localAddress().getPort();
         List<SeedAddress> seeds = config.rejoin().seeds().stream()
@@ -78,21 +79,6 @@ public final class StateQuery {
         loop.execute(() -> new Joiner(resolver, query::exchange, port, false)
                 .join(seeds, address -> query.answer.isDone(), query::ended));
         return query.answer;
-    }
-
-    /** Opens streams for a program that has no node. */
-    static StreamClient streams(MemberlistConfig config, EventLoop loop, Transport transport, RandomGenerator nonces) {
-        BadInput badInput = new BadInput(new Warnings(loop), new LogLimiter(loop), MemberlistMetrics.NONE);
-        SecureStreams secured = new SecureStreams(
-                loop,
-                transport,
-                config.framing(),
-                config.framing().codec().create(config.framing().limits()),
-                nonces,
-                address -> null,
-                null,
-                badInput);
-        return new StreamClient(loop, secured, badInput, MemberlistMetrics.NONE);
     }
 
     private void exchange(InetSocketAddress seed, Consumer<@Nullable String> done) {

@@ -1,9 +1,6 @@
 /**
- * Cluster membership: SWIM with Lifeguard, compatible with HashiCorp's memberlist.
- *
- * <p>{@link io.gossip.memberlist.MemberlistNode} is the entry point. All objects behind it are single-threaded and
- * owned by one event loop; the rules are in {@code Membership}, {@code FailureDetector}, {@code Gossiper} and
- * {@code AntiEntropy}.
+ * Cluster membership by SWIM with Lifeguard, compatible with HashiCorp's memberlist. Start at {@link io.gossip.memberlist.Memberlist}; the
+ * rules of the protocol are in the internal packages below this one.
  */
 @NullMarked
 package io.gossip.memberlist;

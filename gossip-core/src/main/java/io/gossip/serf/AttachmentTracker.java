@@ -2,7 +2,7 @@ package io.gossip.serf;
 
 import io.gossip.memberlist.Environment;
 import io.gossip.memberlist.MemberlistNode;
-import io.gossip.memberlist.internal.Pages;
+import io.gossip.memberlist.internal.content.Pages;
 import io.gossip.runtime.EventLoop;
 import io.gossip.runtime.LogLimiter;
 import io.gossip.runtime.NamedList;

@@ -1,7 +1,7 @@
 package io.gossip.serf;
 
 import io.gossip.memberlist.MemberlistNode;
-import io.gossip.memberlist.internal.Allowance;
+import io.gossip.memberlist.internal.spread.Allowance;
 import io.gossip.runtime.EventLoop;
 import io.gossip.runtime.Timer;
 import io.gossip.wire.Bytes;

@@ -1,6 +1,6 @@
 package io.gossip.serf;
 
-import io.gossip.memberlist.internal.Pages;
+import io.gossip.memberlist.internal.content.Pages;
 import io.gossip.serf.internal.Attachment.Kind;
 import io.gossip.wire.Bytes;
 import io.gossip.wire.FieldNames;

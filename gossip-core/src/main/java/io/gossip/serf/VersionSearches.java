@@ -2,7 +2,7 @@ package io.gossip.serf;
 
 import io.gossip.internal.Capability;
 import io.gossip.memberlist.MemberlistNode;
-import io.gossip.memberlist.internal.Pages;
+import io.gossip.memberlist.internal.content.Pages;
 import io.gossip.runtime.EventLoop;
 import io.gossip.runtime.Timer;
 import io.gossip.serf.internal.Page;

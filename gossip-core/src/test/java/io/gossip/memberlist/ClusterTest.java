@@ -408,7 +408,7 @@ class ClusterTest {
         assertThat(nodes).allSatisfy(node -> assertThat(node.application.events).isEmpty());
     }
 
-    /** {@link RejoinTest} has longer ones, after which a node must start that exchange. */
+    /** {@code RejoinTest} has longer ones, after which a node must start that exchange. */
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3})
     void aPartitionThatOutlastsTheSuspicionsHealsWithTheFirstExchange(long seed) {

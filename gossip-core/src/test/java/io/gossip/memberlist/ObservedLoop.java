@@ -8,7 +8,7 @@ import java.time.Instant;
 import java.util.function.LongUnaryOperator;
 
 /** An event loop that counts the timers that wait on it, and whose tasks can take time. */
-final class ObservedLoop implements EventLoop {
+public final class ObservedLoop implements EventLoop {
 
     private final EventLoop loop;
     private int waiting;
@@ -20,7 +20,7 @@ final class ObservedLoop implements EventLoop {
     }
 
     /** Timers that have neither run nor been cancelled. */
-    int waitingTimers() {
+    public int waitingTimers() {
         return waiting;
     }
 
@@ -35,7 +35,7 @@ final class ObservedLoop implements EventLoop {
     }
 
     /** Sets how the nanoseconds since 1970 follow from those of the loop. */
-    void calendar(LongUnaryOperator newCalendar) {
+    public void calendar(LongUnaryOperator newCalendar) {
         calendar = newCalendar;
     }
 

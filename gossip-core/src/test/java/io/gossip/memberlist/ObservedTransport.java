@@ -11,13 +11,13 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** A transport whose socket can be made to block or to fail, and that keeps a copy of what it sent. */
-final class ObservedTransport implements Transport {
+public final class ObservedTransport implements Transport {
 
     /** A packet as handed to the network. */
     @SuppressWarnings("ArrayRecordComponent") // never compared
-    record Sent(InetSocketAddress to, byte[] bytes) {}
+    public record Sent(InetSocketAddress to, byte[] bytes) {}
 
-    final List<Sent> sent = new ArrayList<>();
+    public final List<Sent> sent = new ArrayList<>();
     private final Transport transport;
     private final ObservedLoop loop;
     private Duration blockedFor = Duration.ZERO;
@@ -28,7 +28,7 @@ final class ObservedTransport implements Transport {
     @Nullable
     Handler handler;
 
-    int maxPacketBytes = Integer.MAX_VALUE;
+    public int maxPacketBytes = Integer.MAX_VALUE;
 
     ObservedTransport(Transport transport, ObservedLoop loop) {
         this.transport = transport;
@@ -36,22 +36,22 @@ final class ObservedTransport implements Transport {
     }
 
     /** From now on a packet leaves only after a while. */
-    void blockFor(Duration duration) {
+    public void blockFor(Duration duration) {
         blockedFor = duration;
     }
 
     /** From now on the call that sends a packet takes a while. */
-    void everyPacketTakes(Duration duration) {
+    public void everyPacketTakes(Duration duration) {
         cost = () -> loop.spend(duration);
     }
 
     /** From now on nothing can be sent. */
-    void breakSocket() {
+    public void breakSocket() {
         broken = true;
     }
 
     /** From now on everything can be sent again. */
-    void mendSocket() {
+    public void mendSocket() {
         broken = false;
     }
 

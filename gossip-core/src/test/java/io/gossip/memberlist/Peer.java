@@ -1,5 +1,6 @@
 package io.gossip.memberlist;
 
+import io.gossip.memberlist.internal.link.PacketSender;
 import io.gossip.transport.Connection;
 import io.gossip.transport.ConnectionHandler;
 import io.gossip.transport.Transport;
@@ -25,25 +26,24 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** A scripted node on the {@link Rig}'s network: it only sends and answers as the test directs. */
-final class Peer {
+public final class Peer {
 
     /** A message that reached this peer in a packet. */
-    record Heard(long atNanos, Message message, List<Message> wholePacket) {}
+    public record Heard(long atNanos, Message message, List<Message> wholePacket) {}
 
     /** A stream that this peer opened to the node, and what came back. */
-    static final class Dialogue {
-        final List<Message> answers = new ArrayList<>();
-        boolean open;
-        boolean closed;
+    public static final class Dialogue {
+        public final List<Message> answers = new ArrayList<>();
+        public boolean open;
+        public boolean closed;
 
-        @Nullable
-        Throwable cause;
+        public @Nullable Throwable cause;
 
         @Nullable
         Connection connection;
 
         /** Breaks the stream. */
-        void reset() {
+        public void reset() {
             if (connection == null) {
                 throw new AssertionError("the stream is not open");
             }
@@ -51,7 +51,7 @@ final class Peer {
         }
 
         /** Appends bytes to the stream. */
-        void write(ByteBuffer bytes) {
+        public void write(ByteBuffer bytes) {
             if (connection == null) {
                 throw new AssertionError("the stream is not open");
             }
@@ -59,12 +59,12 @@ final class Peer {
         }
     }
 
-    final String name;
-    final Address address;
-    final InetSocketAddress socketAddress;
-    final VirtualTransport transport;
-    final List<Heard> heard = new ArrayList<>();
-    final List<Message> requests = new ArrayList<>();
+    public final String name;
+    public final Address address;
+    public final InetSocketAddress socketAddress;
+    public final VirtualTransport transport;
+    public final List<Heard> heard = new ArrayList<>();
+    public final List<Message> requests = new ArrayList<>();
     private final Rig rig;
     private final List<Consumer<Message>> reactions = new ArrayList<>();
     private BiConsumer<Connection, Message> streamReaction = (connection, request) -> connection.close();
@@ -103,12 +103,12 @@ final class Peer {
     }
 
     /** Sends a packet to the node and lets it arrive. */
-    void tells(Message... messages) {
+    public void tells(Message... messages) {
         sends(rig.transport.localAddress(), messages);
         rig.time.runUntilIdle();
     }
 
-    void sends(InetSocketAddress to, Message... messages) {
+    public void sends(InetSocketAddress to, Message... messages) {
         List<Bytes> parts = List.of(messages).stream().map(rig.sender::encode).toList();
         WireOutput packet = new WireOutput(2048);
         if (parts.size() == 1) {
@@ -119,12 +119,12 @@ final class Peer {
         sendsRaw(to, rig.packets.seal(packet.view(), false));
     }
 
-    void sendsRaw(InetSocketAddress to, ByteBuffer packet) {
+    public void sendsRaw(InetSocketAddress to, ByteBuffer packet) {
         transport.send(to, packet, PacketSender.NO_LISTENER);
     }
 
     /** Answers pings from now on, as a healthy node does. */
-    Peer answersPings() {
+    public Peer answersPings() {
         return on(Ping.class, ping -> {
             if (ping.node().isEmpty() || ping.node().equals(name)) {
                 sends(replyAddress(ping.source()), new Ack(ping.sequence(), Bytes.EMPTY));
@@ -133,18 +133,18 @@ final class Peer {
     }
 
     /** Answers every indirect ping with a nack. */
-    Peer answersHelpRequestsWithNack() {
+    public Peer answersHelpRequestsWithNack() {
         return on(IndirectPing.class, request -> sends(replyAddress(request.source()), new Nack(request.sequence())));
     }
 
     /** Answers every indirect ping with an ack. */
-    Peer answersHelpRequestsWithAck() {
+    public Peer answersHelpRequestsWithAck() {
         return on(
                 IndirectPing.class,
                 request -> sends(replyAddress(request.source()), new Ack(request.sequence(), Bytes.EMPTY)));
     }
 
-    <T extends Message> Peer on(Class<T> type, Consumer<T> reaction) {
+    public <T extends Message> Peer on(Class<T> type, Consumer<T> reaction) {
         reactions.add(message -> {
             if (type.isInstance(message)) {
                 reaction.accept(type.cast(message));
@@ -154,7 +154,7 @@ final class Peer {
     }
 
     /** Answers requests over streams from now on; on null it closes without an answer. */
-    Peer answersStreams(Function<Message, @Nullable Message> answer) {
+    public Peer answersStreams(Function<Message, @Nullable Message> answer) {
         return onStream((connection, request) -> {
             Message response = answer.apply(request);
             if (response != null) {
@@ -165,18 +165,18 @@ final class Peer {
     }
 
     /** Accepts streams from now on, and then does nothing. */
-    Peer hangsOnStreams() {
+    public Peer hangsOnStreams() {
         return onStream((connection, request) -> {});
     }
 
     /** Does something when a request has come over a stream. */
-    Peer onStream(BiConsumer<Connection, Message> reaction) {
+    public Peer onStream(BiConsumer<Connection, Message> reaction) {
         streamReaction = reaction;
         return this;
     }
 
     /** The messages of one type that came by packet. */
-    <T extends Message> List<T> heard(Class<T> type) {
+    public <T extends Message> List<T> heard(Class<T> type) {
         return heard.stream()
                 .map(Heard::message)
                 .filter(type::isInstance)
@@ -185,7 +185,7 @@ final class Peer {
     }
 
     /** When messages of one type came by packet, in milliseconds after the given instant. */
-    List<Long> heardAtMillis(Class<? extends Message> type, long sinceNanos) {
+    public List<Long> heardAtMillis(Class<? extends Message> type, long sinceNanos) {
         return heard.stream()
                 .filter(each -> type.isInstance(each.message))
                 .map(each -> (each.atNanos - sinceNanos) / 1_000_000)
@@ -193,12 +193,12 @@ final class Peer {
     }
 
     /** Sends the node a request over a stream, and lets the node handle it. */
-    Dialogue asks(Message request) {
+    public Dialogue asks(Message request) {
         return writes(rig.streams.sealRequest(request));
     }
 
     /** Writes bytes to the node over a stream, and lets the node handle them. */
-    Dialogue writes(ByteBuffer bytes) {
+    public Dialogue writes(ByteBuffer bytes) {
         Dialogue dialogue = new Dialogue();
         StreamReader reader = rig.streams.responseReader();
         byte[] request = new byte[bytes.remaining()];

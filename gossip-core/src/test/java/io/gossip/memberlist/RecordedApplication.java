@@ -9,10 +9,10 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** An application that records all calls. */
-final class RecordedApplication implements NodeDelegate, EventDelegate, ConflictDelegate {
+public final class RecordedApplication implements NodeDelegate, EventDelegate, ConflictDelegate {
 
     /** A membership event and its time. */
-    record Event(long atNanos, String kind, Node node) {
+    public record Event(long atNanos, String kind, Node node) {
 
         boolean is(String otherKind, String name) {
             return kind.equals(otherKind) && node.name().equals(name);
@@ -24,39 +24,38 @@ final class RecordedApplication implements NodeDelegate, EventDelegate, Conflict
         }
     }
 
-    final List<Event> events = new ArrayList<>();
+    public final List<Event> events = new ArrayList<>();
     /** Changes of only the incarnation, such as {@code "b@3"}; they are not listed as events. */
-    final List<String> reannounced = new ArrayList<>();
+    public final List<String> reannounced = new ArrayList<>();
 
-    final List<String> conflicts = new ArrayList<>();
-    final List<String> messages = new ArrayList<>();
-    final List<String> remoteStates = new ArrayList<>();
-    Bytes meta = Bytes.EMPTY;
+    public final List<String> conflicts = new ArrayList<>();
+    public final List<String> messages = new ArrayList<>();
+    public final List<String> remoteStates = new ArrayList<>();
+    public Bytes meta = Bytes.EMPTY;
 
     /** Thrown when the next message arrives. */
-    @Nullable
-    WireException refusal;
+    public @Nullable WireException refusal;
 
-    Bytes state = Bytes.EMPTY;
+    public Bytes state = Bytes.EMPTY;
     private final EventLoop loop;
 
-    RecordedApplication(EventLoop loop) {
+    public RecordedApplication(EventLoop loop) {
         this.loop = loop;
     }
 
-    CompositeDelegate delegate() {
+    public CompositeDelegate delegate() {
         return CompositeDelegate.none().withNode(this).withEvents(this).withConflict(this);
     }
 
     /** The events as text, {@code "joined b"} or {@code "left b DEAD"}, and forgets them. */
-    List<String> takeEvents() {
+    public List<String> takeEvents() {
         List<String> taken = events.stream().map(Event::toString).toList();
         events.clear();
         return taken;
     }
 
     /** Names of those that were declared dead at some time, in order. */
-    List<String> declaredDead() {
+    public List<String> declaredDead() {
         return events.stream()
                 .filter(event -> event.kind.equals("left") && event.node.state() == NodeState.DEAD)
                 .map(event -> event.node.name())

@@ -8,30 +8,30 @@ import java.util.List;
 import java.util.Map;
 
 /** Records the metrics of a node. */
-final class RecordedMetrics implements MemberlistMetrics {
+public final class RecordedMetrics implements MemberlistMetrics {
 
-    final List<WireException.Reason> rejected = new ArrayList<>();
-    final List<Integer> healthScores = new ArrayList<>();
-    final List<Integer> streamMessagesReceived = new ArrayList<>();
-    final List<Integer> encryptedFrames = new ArrayList<>();
-    final List<Integer> localStates = new ArrayList<>();
-    final List<Long> probes = new ArrayList<>();
-    final List<Long> gossips = new ArrayList<>();
-    final List<Long> pushPulls = new ArrayList<>();
-    final List<Integer> queueLengths = new ArrayList<>();
-    final List<Integer> disputed = new ArrayList<>();
-    final Map<NodeState, Integer> nodes = new EnumMap<>(NodeState.class);
-    int packetsSent;
-    int packetsReceived;
-    int largestPacket;
-    int streamsAccepted;
-    int streamsConnected;
-    int streamMessagesSent;
-    int alive;
-    int suspected;
-    int died;
-    int degradedProbes;
-    int degradedSuspicions;
+    public final List<WireException.Reason> rejected = new ArrayList<>();
+    public final List<Integer> healthScores = new ArrayList<>();
+    public final List<Integer> streamMessagesReceived = new ArrayList<>();
+    public final List<Integer> encryptedFrames = new ArrayList<>();
+    public final List<Integer> localStates = new ArrayList<>();
+    public final List<Long> probes = new ArrayList<>();
+    public final List<Long> gossips = new ArrayList<>();
+    public final List<Long> pushPulls = new ArrayList<>();
+    public final List<Integer> queueLengths = new ArrayList<>();
+    public final List<Integer> disputed = new ArrayList<>();
+    public final Map<NodeState, Integer> nodes = new EnumMap<>(NodeState.class);
+    public int packetsSent;
+    public int packetsReceived;
+    public int largestPacket;
+    public int streamsAccepted;
+    public int streamsConnected;
+    public int streamMessagesSent;
+    public int alive;
+    public int suspected;
+    public int died;
+    public int degradedProbes;
+    public int degradedSuspicions;
     int foldedEvents;
     int closed;
 

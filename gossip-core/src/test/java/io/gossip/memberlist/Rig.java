@@ -1,5 +1,27 @@
 package io.gossip.memberlist;
 
+import io.gossip.memberlist.internal.NodeParts;
+import io.gossip.memberlist.internal.delegate.DelegateCalls;
+import io.gossip.memberlist.internal.join.AntiEntropy;
+import io.gossip.memberlist.internal.join.Joiner;
+import io.gossip.memberlist.internal.link.PacketSender;
+import io.gossip.memberlist.internal.link.PendingAcks;
+import io.gossip.memberlist.internal.link.StreamClient;
+import io.gossip.memberlist.internal.probe.FailureDetector;
+import io.gossip.memberlist.internal.probe.IndirectPings;
+import io.gossip.memberlist.internal.probe.Probe;
+import io.gossip.memberlist.internal.receive.PacketReceiver;
+import io.gossip.memberlist.internal.receive.StreamServer;
+import io.gossip.memberlist.internal.report.BadInput;
+import io.gossip.memberlist.internal.report.Warnings;
+import io.gossip.memberlist.internal.spread.Gossiper;
+import io.gossip.memberlist.internal.swim.Intake;
+import io.gossip.memberlist.internal.swim.LocalHealth;
+import io.gossip.memberlist.internal.swim.Membership;
+import io.gossip.memberlist.internal.swim.OwnState;
+import io.gossip.memberlist.internal.table.MemberEntry;
+import io.gossip.memberlist.internal.table.MemberTable;
+import io.gossip.memberlist.internal.table.PortMask;
 import io.gossip.virtual.DirectDispatcher;
 import io.gossip.virtual.VirtualEventLoop;
 import io.gossip.virtual.VirtualNetwork;
@@ -27,55 +49,55 @@ import java.util.random.RandomGenerator;
  * <p>The node is {@code "a"} at 10.0.0.1:7946 with incarnation 1, and its announcement has already been gossiped. The network has
  * no latency, and the other nodes on it are scripted {@link Peer}s.
  */
-final class Rig {
+public final class Rig {
 
-    final VirtualTime time = new VirtualTime();
-    final VirtualNetwork net = new VirtualNetwork(time, new SplittableRandom(42));
-    final VirtualTransport socket = net.bind("10.0.0.1", 7946);
-    final VirtualEventLoop virtualLoop = socket.eventLoop();
-    final ObservedLoop loop = new ObservedLoop(virtualLoop);
-    final ObservedTransport transport = new ObservedTransport(socket, loop);
-    final RandomGenerator random = new SplittableRandom(7);
-    final RecordedApplication application = new RecordedApplication(loop);
-    final RecordedMetrics metrics = new RecordedMetrics();
+    public final VirtualTime time = new VirtualTime();
+    public final VirtualNetwork net = new VirtualNetwork(time, new SplittableRandom(42));
+    public final VirtualTransport socket = net.bind("10.0.0.1", 7946);
+    public final VirtualEventLoop virtualLoop = socket.eventLoop();
+    public final ObservedLoop loop = new ObservedLoop(virtualLoop);
+    public final ObservedTransport transport = new ObservedTransport(socket, loop);
+    public final RandomGenerator random = new SplittableRandom(7);
+    public final RecordedApplication application = new RecordedApplication(loop);
+    public final RecordedMetrics metrics = new RecordedMetrics();
 
-    final MemberlistConfig config;
-    final MessageCodec codec;
-    final PacketFraming packets;
-    final StreamFraming streams;
+    public final MemberlistConfig config;
+    public final MessageCodec codec;
+    public final PacketFraming packets;
+    public final StreamFraming streams;
     final PortMask ports;
-    final NodeParts parts;
-    final MemberTable table;
-    final LocalHealth health;
-    final List<BroadcastQueue> queues;
-    final PacketSender sender;
-    final Gossiper gossiper;
-    final BroadcastQueue news;
-    final BadInput badInput;
-    final Membership membership;
-    final OwnState own;
-    final Intake intake;
-    final StreamClient streamClient;
-    final Warnings warnings;
-    final PendingAcks pendingAcks;
-    final Probe.Tools probeTools;
-    final FailureDetector failureDetector;
-    final AntiEntropy antiEntropy;
-    final Joiner joiner;
+    public final NodeParts parts;
+    public final MemberTable table;
+    public final LocalHealth health;
+    public final List<BroadcastQueue> queues;
+    public final PacketSender sender;
+    public final Gossiper gossiper;
+    public final BroadcastQueue news;
+    public final BadInput badInput;
+    public final Membership membership;
+    public final OwnState own;
+    public final Intake intake;
+    public final StreamClient streamClient;
+    public final Warnings warnings;
+    public final PendingAcks pendingAcks;
+    public final Probe.Tools probeTools;
+    public final FailureDetector failureDetector;
+    public final AntiEntropy antiEntropy;
+    public final Joiner joiner;
     final IndirectPings indirectPings;
-    final PacketReceiver receiver;
-    final StreamServer streamServer;
+    public final PacketReceiver receiver;
+    public final StreamServer streamServer;
 
-    Rig() {
+    public Rig() {
         this(settings -> settings);
     }
 
-    Rig(UnaryOperator<MemberlistConfigBuilder> settings) {
+    public Rig(UnaryOperator<MemberlistConfigBuilder> settings) {
         this(settings, delegate -> delegate, null);
     }
 
     /** Changes the application's delegates, and the way in which they are called unless that is null. */
-    Rig(
+    public Rig(
             UnaryOperator<MemberlistConfigBuilder> settings,
             UnaryOperator<CompositeDelegate> delegates,
             DelegateCalls calls) {
@@ -121,17 +143,17 @@ final class Rig {
     }
 
     /** One more queue, as an application has it. */
-    BroadcastQueue addQueue() {
+    public BroadcastQueue addQueue() {
         return parts.addBroadcastQueue();
     }
 
     /** A stranger on the network. */
-    Peer stranger(String name) {
+    public Peer stranger(String name) {
         return new Peer(this, name);
     }
 
     /** A member with incarnation 1, whose announcement has already been gossiped. */
-    Peer peer(String name) {
+    public Peer peer(String name) {
         Peer peer = stranger(name);
         intake.alive(Say.alive(name, 1));
         parts.reachability.stop(); // the first member starts this check
@@ -140,11 +162,11 @@ final class Rig {
     }
 
     /** Several members. */
-    List<Peer> peers(String... names) {
+    public List<Peer> peers(String... names) {
         return List.of(names).stream().map(this::peer).toList();
     }
 
-    MemberEntry entry(String name) {
+    public MemberEntry entry(String name) {
         MemberEntry entry = table.get(name);
         if (entry == null) {
             throw new AssertionError("'" + name + "' is not in the table");
@@ -152,16 +174,16 @@ final class Rig {
         return entry;
     }
 
-    NodeState state(String name) {
+    public NodeState state(String name) {
         return entry(name).state();
     }
 
-    long incarnation(String name) {
+    public long incarnation(String name) {
         return entry(name).incarnation();
     }
 
     /** The queued membership gossip; each call counts as one transmission. */
-    List<Message> news() {
+    public List<Message> news() {
         List<Bytes> pieces = new ArrayList<>();
         news.take(pieces, 2, 1_000_000);
         news.packetSent();
@@ -169,7 +191,7 @@ final class Rig {
     }
 
     /** Forgets what has happened so far: events, news, and rounds of gossip that were about to come. */
-    void forget() {
+    public void forget() {
         while (news.size() > 0) {
             news.take(new ArrayList<>(), 2, 1_000_000);
             news.packetSent();
@@ -187,7 +209,7 @@ final class Rig {
     }
 
     /** The messages in a packet. */
-    List<Message> open(byte[] packet) {
+    public List<Message> open(byte[] packet) {
         List<Message> messages = new ArrayList<>();
         new PacketFraming(config.framing(), codec, random).open(ByteBuffer.wrap(packet), new PacketFraming.Sink() {
             @Override
@@ -203,7 +225,7 @@ final class Rig {
         return messages;
     }
 
-    void advanceMillis(long millis) {
+    public void advanceMillis(long millis) {
         time.advance(Duration.ofMillis(millis));
     }
 }

@@ -11,55 +11,55 @@ import io.gossip.wire.Versions;
 import java.nio.charset.StandardCharsets;
 
 /** Statements as tests make them: node {@code "b"} lives at 10.0.0.2:7946, {@code "c"} at 10.0.0.3:7946, and so on. */
-final class Say {
+public final class Say {
 
-    static final Versions VERSIONS = new Versions(1, 5, 2, 0, 0, 0);
+    public static final Versions VERSIONS = new Versions(1, 5, 2, 0, 0, 0);
 
     private Say() {}
 
-    static Alive alive(String node, long incarnation) {
+    public static Alive alive(String node, long incarnation) {
         return new Alive(incarnation, node, addressOf(node), Bytes.EMPTY, VERSIONS);
     }
 
-    static Alive alive(String node, long incarnation, Address address) {
+    public static Alive alive(String node, long incarnation, Address address) {
         return new Alive(incarnation, node, address, Bytes.EMPTY, VERSIONS);
     }
 
-    static Alive alive(String node, long incarnation, String meta) {
+    public static Alive alive(String node, long incarnation, String meta) {
         return new Alive(incarnation, node, addressOf(node), text(meta), VERSIONS);
     }
 
-    static Alive alive(String node, long incarnation, Versions versions) {
+    public static Alive alive(String node, long incarnation, Versions versions) {
         return new Alive(incarnation, node, addressOf(node), Bytes.EMPTY, versions);
     }
 
-    static Suspect suspect(String node, long incarnation, String from) {
+    public static Suspect suspect(String node, long incarnation, String from) {
         return new Suspect(incarnation, node, from);
     }
 
-    static Dead dead(String node, long incarnation, String from) {
+    public static Dead dead(String node, long incarnation, String from) {
         return new Dead(incarnation, node, from);
     }
 
-    static Dead left(String node, long incarnation) {
+    public static Dead left(String node, long incarnation) {
         return new Dead(incarnation, node, node);
     }
 
     /** A node's entry in a push/pull. */
-    static PushPullNode known(String node, long incarnation, NodeState state) {
+    public static PushPullNode known(String node, long incarnation, NodeState state) {
         return known(node, incarnation, state, VERSIONS);
     }
 
-    static PushPullNode known(String node, long incarnation, NodeState state, Versions versions) {
+    public static PushPullNode known(String node, long incarnation, NodeState state, Versions versions) {
         return new PushPullNode(node, addressOf(node), Bytes.EMPTY, incarnation, state, versions);
     }
 
     /** The address of a node with a one-letter name. */
-    static Address addressOf(String node) {
+    public static Address addressOf(String node) {
         return address("10.0.0." + (node.charAt(0) - 'a' + 1), 7946);
     }
 
-    static Address address(String ipv4, int port) {
+    public static Address address(String ipv4, int port) {
         String[] parts = ipv4.split("\\.", -1);
         byte[] ip = new byte[4];
         for (int i = 0; i < 4; i++) {
@@ -69,7 +69,7 @@ final class Say {
     }
 
     /** The same place in the 16-byte form of a Go node that is bound to all interfaces. */
-    static Address mapped(Address ipv4) {
+    public static Address mapped(Address ipv4) {
         byte[] ip = new byte[16];
         ip[10] = (byte) 0xFF;
         ip[11] = (byte) 0xFF;
@@ -77,7 +77,7 @@ final class Say {
         return Address.of(Bytes.of(ip), ipv4.port());
     }
 
-    static Bytes text(String text) {
+    public static Bytes text(String text) {
         return Bytes.of(text.getBytes(StandardCharsets.UTF_8));
     }
 
@@ -86,7 +86,7 @@ final class Say {
     }
 
     /** Bytes of a given length that do not compress. */
-    static Bytes noise(int length, long seed) {
+    public static Bytes noise(int length, long seed) {
         byte[] bytes = new byte[length];
         new java.util.SplittableRandom(seed).nextBytes(bytes);
         return Bytes.of(bytes);

@@ -15,29 +15,29 @@ import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
 /** Nodes {@code n1}, {@code n2} and so on in virtual time; one seed makes the whole run repeatable. */
-final class TestCluster {
+public final class TestCluster {
 
-    final VirtualTime time = new VirtualTime();
-    final VirtualNetwork net;
-    final List<TestNode> running = new ArrayList<>();
+    public final VirtualTime time = new VirtualTime();
+    public final VirtualNetwork net;
+    public final List<TestNode> running = new ArrayList<>();
     private final long seed;
     private final Function<String, MemberlistConfigBuilder> profile;
     private int started;
 
     /** Whether nodes that start get a certificate. */
-    boolean certificates;
+    public boolean certificates;
 
     /** Wraps the transports of nodes with a certificate. */
-    UnaryOperator<Transport> certified = UnaryOperator.identity();
+    public UnaryOperator<Transport> certified = UnaryOperator.identity();
 
     /** Whether nodes that start let callers watch their process. */
-    boolean watched;
+    public boolean watched;
 
-    TestCluster(long seed) {
+    public TestCluster(long seed) {
         this(seed, MemberlistConfig::lan);
     }
 
-    TestCluster(long seed, Function<String, MemberlistConfigBuilder> profile) {
+    public TestCluster(long seed, Function<String, MemberlistConfigBuilder> profile) {
         this.seed = seed;
         this.profile = profile;
         this.net = new VirtualNetwork(time, new SplittableRandom(seed));
@@ -45,27 +45,27 @@ final class TestCluster {
     }
 
     /** Starts one more node, alone. */
-    TestNode start() {
+    public TestNode start() {
         int number = started + 1;
         return start("n" + number, "10.0." + number / 250 + "." + (1 + number % 250));
     }
 
     /** Starts a node of a given name at a given address, alone. */
-    TestNode start(String name, String host) {
+    public TestNode start(String name, String host) {
         return prepare(name, host).start();
     }
 
-    TestNode prepare(String name, String host) {
+    public TestNode prepare(String name, String host) {
         return prepare(profile.apply(name), host);
     }
 
     /** Makes a node with settings of its own. */
-    TestNode prepare(MemberlistConfigBuilder settings, String host) {
+    public TestNode prepare(MemberlistConfigBuilder settings, String host) {
         return prepare(settings, host, OwnAddress.FIXED);
     }
 
     /** Makes a node whose machine changes networks. */
-    TestNode prepare(MemberlistConfigBuilder settings, String host, OwnAddress ownAddress) {
+    public TestNode prepare(MemberlistConfigBuilder settings, String host, OwnAddress ownAddress) {
         VirtualTransport transport = net.bind(host, 7946);
         if (certificates) {
             transport.certify();
@@ -79,7 +79,7 @@ final class TestCluster {
     }
 
     /** Starts this many nodes, joins them all through the first, and waits until they know each other. */
-    List<TestNode> form(int size) {
+    public List<TestNode> form(int size) {
         List<TestNode> nodes = new ArrayList<>();
         for (int i = 0; i < size; i++) {
             nodes.add(start());
@@ -94,7 +94,7 @@ final class TestCluster {
     }
 
     /** Whether every running node sees exactly the running nodes, all alive. */
-    boolean converged() {
+    public boolean converged() {
         Map<String, NodeState> expected = new TreeMap<>();
         for (TestNode node : running) {
             expected.put(node.name, NodeState.ALIVE);
@@ -108,15 +108,15 @@ final class TestCluster {
     }
 
     /** Whether every running node believes this of a node. */
-    boolean all(TestNode about, NodeState state) {
+    public boolean all(TestNode about, NodeState state) {
         return running.stream().filter(node -> node != about).allMatch(node -> node.stateOf(about) == state);
     }
 
-    void forgetEvents() {
+    public void forgetEvents() {
         running.forEach(node -> node.application.events.clear());
     }
 
-    void advance(Duration duration) {
+    public void advance(Duration duration) {
         time.advance(duration);
     }
 }

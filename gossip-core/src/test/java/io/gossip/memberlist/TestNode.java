@@ -12,17 +12,17 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** A complete {@link MemberlistNode} in a {@link TestCluster}, with an application that records all calls. */
-final class TestNode {
+public final class TestNode {
 
-    final String name;
-    final String host;
-    final VirtualTransport transport;
-    final RecordedApplication application;
-    final RecordedMetrics metrics = new RecordedMetrics();
-    final MemberlistNode node;
+    public final String name;
+    public final String host;
+    public final VirtualTransport transport;
+    public final RecordedApplication application;
+    public final RecordedMetrics metrics = new RecordedMetrics();
+    public final MemberlistNode node;
 
     /** The hosts this node looked up: one for each attempt to join. */
-    final List<String> lookups = new ArrayList<>();
+    public final List<String> lookups = new ArrayList<>();
 
     private final TestCluster cluster;
 
@@ -55,17 +55,17 @@ final class TestNode {
     }
 
     /** Runs something on the node's loop, as all calls must. */
-    void run(Runnable step) {
+    public void run(Runnable step) {
         transport.eventLoop().run(step);
     }
 
-    TestNode start() {
+    public TestNode start() {
         run(node::start);
         return this;
     }
 
     /** Begins to join the others. */
-    List<JoinResult> join(TestNode... seeds) {
+    public List<JoinResult> join(TestNode... seeds) {
         List<JoinResult> results = new ArrayList<>();
         List<String> addresses = new ArrayList<>();
         for (TestNode seed : seeds) {
@@ -76,33 +76,32 @@ final class TestNode {
     }
 
     /** Leaves, and closes its socket when the others know. */
-    void leave() {
+    public void leave() {
         run(() -> node.leave(Duration.ofSeconds(5), () -> node.shutdown(() -> {})));
         cluster.running.remove(this);
     }
 
-    void kill() {
+    public void kill() {
         cluster.net.kill(transport.localAddress());
         cluster.running.remove(this);
     }
 
     /** Pauses the process for a while. */
-    void pause() {
+    public void pause() {
         transport.eventLoop().pause();
     }
 
-    void resume() {
+    public void resume() {
         transport.eventLoop().resume();
     }
 
-    @Nullable
-    NodeState stateOf(TestNode other) {
+    public @Nullable NodeState stateOf(TestNode other) {
         Node known = node.node(other.name);
         return known == null ? null : known.state();
     }
 
     /** The members that this node knows, and their states. */
-    Map<String, NodeState> view() {
+    public Map<String, NodeState> view() {
         Map<String, NodeState> view = new TreeMap<>();
         for (Node member : node.members()) {
             view.put(member.name(), member.state());
@@ -111,8 +110,7 @@ final class TestNode {
     }
 
     /** When this node heard of something for the last time, in nanoseconds, or null. */
-    @Nullable
-    Long lastHeardOf(String kind, TestNode other) {
+    public @Nullable Long lastHeardOf(String kind, TestNode other) {
         Long last = null;
         for (RecordedApplication.Event event : application.events) {
             if (event.is(kind, other.name)) {

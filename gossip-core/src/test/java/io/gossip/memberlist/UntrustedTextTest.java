@@ -5,6 +5,8 @@ import static io.gossip.memberlist.Say.alive;
 import static io.gossip.memberlist.Say.suspect;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gossip.memberlist.internal.join.AntiEntropy;
+import io.gossip.memberlist.internal.probe.RoundTrip;
 import io.gossip.testing.RecordedLog;
 import io.gossip.wire.Message.ErrorResponse;
 import io.gossip.wire.Message.User;

@@ -8,7 +8,7 @@ import io.gossip.discovery.internal.LargeMetadata;
 import io.gossip.discovery.internal.ProxiedInstance;
 import io.gossip.discovery.internal.ProxiedInstances;
 import io.gossip.memberlist.MemberlistNode;
-import io.gossip.memberlist.internal.Pages;
+import io.gossip.memberlist.internal.content.Pages;
 import io.gossip.runtime.NamedList;
 import io.gossip.serf.internal.Attached;
 import io.gossip.serf.internal.Attachment;

@@ -2,7 +2,7 @@ package io.gossip.serf;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossip.memberlist.internal.Pages;
+import io.gossip.memberlist.internal.content.Pages;
 import io.gossip.serf.internal.Page;
 import io.gossip.virtual.VirtualTime;
 import io.gossip.wire.Bytes;

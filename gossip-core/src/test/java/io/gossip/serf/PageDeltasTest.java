@@ -5,7 +5,7 @@ import static io.gossip.serf.Vectors.hex;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
-import io.gossip.memberlist.internal.Pages;
+import io.gossip.memberlist.internal.content.Pages;
 import io.gossip.serf.internal.Attachment;
 import io.gossip.serf.internal.Page;
 import io.gossip.wire.Bytes;

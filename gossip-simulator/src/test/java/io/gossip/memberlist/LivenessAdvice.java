@@ -1,5 +1,10 @@
 package io.gossip.memberlist;
 
+import io.gossip.memberlist.internal.delegate.MemberChange;
+import io.gossip.memberlist.internal.link.PacketSender;
+import io.gossip.memberlist.internal.probe.Probe;
+import io.gossip.memberlist.internal.table.MemberEntry;
+import io.gossip.memberlist.internal.table.MemberTable;
 import io.gossip.wire.Message;
 import io.gossip.wire.Message.Alive;
 import io.gossip.wire.Message.Dead;

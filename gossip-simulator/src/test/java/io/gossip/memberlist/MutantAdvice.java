@@ -1,5 +1,14 @@
 package io.gossip.memberlist;
 
+import io.gossip.memberlist.internal.delegate.Application;
+import io.gossip.memberlist.internal.link.PacketSender;
+import io.gossip.memberlist.internal.link.PendingAcks;
+import io.gossip.memberlist.internal.probe.Probe;
+import io.gossip.memberlist.internal.swim.Intake;
+import io.gossip.memberlist.internal.swim.Membership;
+import io.gossip.memberlist.internal.table.MemberEntry;
+import io.gossip.memberlist.internal.table.MemberTable;
+import io.gossip.memberlist.internal.table.Suspicion;
 import io.gossip.wire.Bytes;
 import io.gossip.wire.Message.Alive;
 import io.gossip.wire.Message.Dead;

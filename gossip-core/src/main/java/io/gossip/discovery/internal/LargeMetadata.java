@@ -1,6 +1,6 @@
 package io.gossip.discovery.internal;
 
-import io.gossip.memberlist.internal.Pages;
+import io.gossip.memberlist.internal.content.Pages;
 import io.gossip.runtime.ConfigurationException;
 import io.gossip.runtime.Printable;
 import io.gossip.serf.internal.Attached;

@@ -1,6 +1,6 @@
 package io.gossip.discovery.internal;
 
-import io.gossip.memberlist.internal.Pages;
+import io.gossip.memberlist.internal.content.Pages;
 import io.gossip.runtime.Printable;
 import io.gossip.serf.Member;
 import io.gossip.serf.MemberStatus;

@@ -1,6 +1,6 @@
 package io.gossip.discovery.internal;
 
-import io.gossip.memberlist.internal.Pages;
+import io.gossip.memberlist.internal.content.Pages;
 import io.gossip.wire.MsgpackReader;
 import io.gossip.wire.MsgpackWriter;
 import io.gossip.wire.WireException;

@@ -1,4 +1,6 @@
-/** What the serf layer needs of the membership layer. Not for applications: it may change in any release. */
+/**
+ * Connects the packages below this one to a node, and offers that node to Serf. Start at {@code NodeParts}, which creates every component.
+ */
 @NullMarked
 package io.gossip.memberlist.internal;
 

@@ -1,6 +1,6 @@
 package io.gossip.serf.internal;
 
-import io.gossip.memberlist.internal.Pages;
+import io.gossip.memberlist.internal.content.Pages;
 import io.gossip.wire.Bytes;
 import io.gossip.wire.WireOutput;
 import java.nio.ByteBuffer;

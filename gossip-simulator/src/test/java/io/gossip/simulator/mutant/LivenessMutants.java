@@ -64,7 +64,7 @@ final class LivenessMutants {
                 new Mutant(
                         "L3",
                         "a member that is said to leave is not asked",
-                        replace("io.gossip.serf.LeaveCheck.check", StubMethod.INSTANCE),
+                        replace("LeaveCheck.check", StubMethod.INSTANCE),
                         "nodes 8, profile hasty, packet 1400, serf: loss 70% at 1s for 120s",
                         8),
                 new Mutant(
@@ -132,19 +132,19 @@ final class LivenessMutants {
                 new Mutant(
                         "L10",
                         "user events are not passed on",
-                        replace("io.gossip.serf.SerfDelegate.passOn", StubMethod.INSTANCE),
+                        replace("SerfDelegate.passOn", StubMethod.INSTANCE),
                         "nodes 30, profile hasty, packet 1400, serf, drills event: ",
                         3),
                 new Mutant(
                         "L11",
                         "a query has no result",
-                        replace("io.gossip.serf.PendingQueries$Pending.end", StubMethod.INSTANCE),
+                        replace("PendingQueries$Pending.end", StubMethod.INSTANCE),
                         "nodes 5, profile hasty, packet 1400, serf: send queries 1 5 at 1s for 15s",
                         1),
                 new Mutant(
                         "L11",
                         "a query that has ended stays open",
-                        weave("io.gossip.serf.PendingQueries.add", SerfAdvice.Twice.class),
+                        weave("PendingQueries.add", SerfAdvice.Twice.class),
                         "nodes 5, profile hasty, packet 1400, serf: send queries 1 5 at 1s for 15s",
                         1),
                 new Mutant(
@@ -174,19 +174,19 @@ final class LivenessMutants {
                 new Mutant(
                         "L15",
                         "only the primary key opens",
-                        weave("io.gossip.wire.Keyring.secretKeys", MutantAdvice.PrimaryOnly.class),
+                        weave("Keyring.secretKeys", MutantAdvice.PrimaryOnly.class),
                         "nodes 5" + HASTY + ", encrypted, drills keys: ",
                         1),
                 new Mutant(
                         "L15",
                         "what is plain is refused while migrating",
-                        replace("io.gossip.wire.FramingConfig.verifyIncoming", FixedValue.value(true)),
+                        replace("FramingConfig.verifyIncoming", FixedValue.value(true)),
                         "nodes 5" + HASTY + ", drills encryption: ",
                         1),
                 new Mutant(
                         "L15",
                         "any label will do",
-                        weave("io.gossip.wire.LabelLayer.accept", LivenessAdvice.AnyLabel.class),
+                        weave("LabelLayer.accept", LivenessAdvice.AnyLabel.class),
                         "nodes 5" + HASTY + ", label old, drills labels: ",
                         1),
                 new Mutant(
@@ -218,7 +218,7 @@ final class LivenessMutants {
                 new Mutant(
                         "L18",
                         "events do not wait for the first join",
-                        replace("io.gossip.serf.SerfNode.eventsMustWait", FixedValue.value(false)),
+                        replace("SerfNode.eventsMustWait", FixedValue.value(false)),
                         "nodes 5" + HASTY + ", serf, drills event first-event: ",
                         1),
                 new Mutant(
@@ -230,7 +230,7 @@ final class LivenessMutants {
                 new Mutant(
                         "L19",
                         "the list of an agent's instances is not replaced",
-                        weave("io.gossip.discovery.internal.ProxiedInstances.in", SerfAdvice.Outdated.class),
+                        weave("ProxiedInstances.in", SerfAdvice.Outdated.class),
                         "nodes 5, profile lan, packet 1400, catalogs: instances 1 10 2s at 1s for 40s",
                         1));
     }

@@ -2,9 +2,19 @@ package io.gossip.simulator.mutant;
 
 import static net.bytebuddy.matcher.ElementMatchers.named;
 
+import io.gossip.memberlist.MemberlistNode;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.URI;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import net.bytebuddy.ByteBuddy;
 import net.bytebuddy.asm.Advice;
 import net.bytebuddy.description.method.MethodDescription;
@@ -26,7 +36,8 @@ import net.bytebuddy.pool.TypePool;
  */
 record Mutant(String property, String rule, List<Change> changes, String run, int seeds) {
 
-    private static final String ENGINE = "io.gossip.memberlist.";
+    /** The full names of the classes of the core, by their simple names, which are unique among top-level classes. */
+    private static final Map<String, String> CORE = classesOfTheCore();
 
     /** A change to all methods with this name in one class. */
     record Change(String className, ElementMatcher.Junction<MethodDescription> methods, How how) {
@@ -55,8 +66,24 @@ record Mutant(String property, String rule, List<Change> changes, String run, in
     private static Change change(String method, Change.How how) {
         int dot = method.lastIndexOf('.');
         String className = method.substring(0, dot);
-        return new Change(
-                className.startsWith("io.") ? className : ENGINE + className, named(method.substring(dot + 1)), how);
+        return new Change(CORE.getOrDefault(className, className), named(method.substring(dot + 1)), how);
+    }
+
+    private static Map<String, String> classesOfTheCore() {
+        Path location = Path.of(URI.create(MemberlistNode.class
+                .getProtectionDomain()
+                .getCodeSource()
+                .getLocation()
+                .toString()));
+        try (FileSystem jar = Files.isDirectory(location) ? null : FileSystems.newFileSystem(location);
+                Stream<Path> files = Files.walk(jar == null ? location : jar.getPath("/"))) {
+            return files.map(file -> file.toString().replaceAll("[/\\\\]", "."))
+                    .filter(file -> file.endsWith(".class") && !file.endsWith("-info.class"))
+                    .map(file -> file.substring(file.lastIndexOf("io.gossip."), file.lastIndexOf('.')))
+                    .collect(Collectors.toMap(name -> name.substring(name.lastIndexOf('.') + 1), name -> name));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     /** The run with a seed. */

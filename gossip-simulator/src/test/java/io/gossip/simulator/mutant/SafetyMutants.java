@@ -13,8 +13,6 @@ import net.bytebuddy.implementation.StubMethod;
 /** Mutants that break safety rules. */
 final class SafetyMutants {
 
-    private static final String WIRE = "io.gossip.wire.";
-
     private static final String LAN = ", profile lan, packet 1400: ";
     private static final String FULL = LAN + "full 30% 4 at 1s for 20s";
     private static final String CUTS = LAN + "partition 50% at 1s for 8s; partition 30% out at 15s for 9s";
@@ -155,7 +153,7 @@ final class SafetyMutants {
                 new Mutant(
                         "S15",
                         "encryption is taken to cost no room",
-                        replace(WIRE + "PacketFraming.gossipOverhead", FixedValue.value(0)),
+                        replace("PacketFraming.gossipOverhead", FixedValue.value(0)),
                         "nodes 20, profile hasty, encrypted, packet 560: meta 100% 30 at 1s for 1s",
                         1),
                 new Mutant(
@@ -271,7 +269,7 @@ final class SafetyMutants {
                 new Mutant(
                         "S17",
                         "what a stream has brought is kept twice",
-                        weave(WIRE + "StreamReader.readOn", MutantAdvice.Hoarding.class),
+                        weave("StreamReader.readOn", MutantAdvice.Hoarding.class),
                         "nodes 6, profile hasty, packet 1400: trickle 50B/s at 1s for 20s",
                         1),
                 new Mutant(
@@ -289,7 +287,7 @@ final class SafetyMutants {
                 new Mutant(
                         "S19",
                         "a leave is a death",
-                        replace(WIRE + "Message$Dead.isLeave", FixedValue.value(false)),
+                        replace("Message$Dead.isLeave", FixedValue.value(false)),
                         "nodes 8" + LAN + "leave 30% at 1s for 9s",
                         3),
                 new Mutant(
@@ -325,7 +323,7 @@ final class SafetyMutants {
                 new Mutant(
                         "S32",
                         "every timer fires at once",
-                        weave("io.gossip.virtual.VirtualEventLoop.schedule", MutantAdvice.AtOnce.class),
+                        weave("VirtualEventLoop.schedule", MutantAdvice.AtOnce.class),
                         "nodes 3" + LAN,
                         1),
                 new Mutant(
@@ -337,98 +335,98 @@ final class SafetyMutants {
                 new Mutant(
                         "S23",
                         "the clock takes over whatever time it hears of",
-                        weave("io.gossip.serf.LamportClock.witness", SerfAdvice.Yielding.class),
+                        weave("LamportClock.witness", SerfAdvice.Yielding.class),
                         "nodes 8" + SERF,
                         1),
                 new Mutant(
                         "S23",
                         "the clock heeds no other",
-                        replace("io.gossip.serf.LamportClock.witness", StubMethod.INSTANCE),
+                        replace("LamportClock.witness", StubMethod.INSTANCE),
                         "nodes 8" + SERF,
                         1),
                 new Mutant(
                         "S24",
                         "no event is recognised",
-                        weave("io.gossip.serf.LamportWindow.add", SerfAdvice.AnyEvent.class),
+                        weave("LamportWindow.add", SerfAdvice.AnyEvent.class),
                         "nodes 8" + SERF,
                         1),
                 new Mutant(
                         "S24",
                         "no event is too old",
-                        replace("io.gossip.serf.LamportWindow.isTooOld", FixedValue.value(false)),
+                        replace("LamportWindow.isTooOld", FixedValue.value(false)),
                         "nodes 8, profile hasty, packet 1400, serf: duplicate 50% 5s 20s at 1s for 40s;"
                                 + " send events 1 100 at 5s for 1s; send events 1 100 at 8s for 1s",
                         3),
                 new Mutant(
                         "S24",
                         "a node that joins gets old events",
-                        replace("io.gossip.serf.UserEvents.joined", StubMethod.INSTANCE),
+                        replace("UserEvents.joined", StubMethod.INSTANCE),
                         "nodes 5, profile hasty, packet 1400, serf, drills event: ",
                         1),
                 new Mutant(
                         "S24",
                         "events are not recorded in the snapshot",
-                        replace("io.gossip.snapshot.SnapshotFile.eventTime", StubMethod.INSTANCE),
+                        replace("SnapshotFile.eventTime", StubMethod.INSTANCE),
                         "nodes 5, profile hasty, packet 1400, serf, drills event resume: ",
                         3),
                 new Mutant(
                         "S25",
                         "no query is recognised",
-                        weave("io.gossip.serf.LamportWindow.add", SerfAdvice.AnyQuery.class),
+                        weave("LamportWindow.add", SerfAdvice.AnyQuery.class),
                         "nodes 8" + SERF,
                         1),
                 new Mutant(
                         "S28",
                         "the last change of a member is reported even if it is none",
-                        weave("io.gossip.serf.MemberEventSums.add", SerfAdvice.Latest.class),
+                        weave("MemberEventSums.add", SerfAdvice.Latest.class),
                         "nodes 8, profile hasty, packet 1400, serf: flip 200ms 3s leave 1 at 1s for 40s",
                         1),
                 new Mutant(
                         "S28",
                         "changes are never reported",
-                        replace("io.gossip.serf.Coalescer.passOn", StubMethod.INSTANCE),
+                        replace("Coalescer.passOn", StubMethod.INSTANCE),
                         "nodes 8" + SERF,
                         1),
                 new Mutant(
                         "S24",
                         "a restarted seed gets earlier events",
-                        replace("io.gossip.serf.UserEvents.joined", StubMethod.INSTANCE),
+                        replace("UserEvents.joined", StubMethod.INSTANCE),
                         "nodes 5, profile hasty, packet 1400, serf, drills lone-seed: ",
                         1),
                 new Mutant(
                         "S29",
                         "an incomplete last line makes a snapshot unreadable",
-                        replace("io.gossip.snapshot.Snapshot.mayBegin", FixedValue.value(false)),
+                        replace("Snapshot.mayBegin", FixedValue.value(false)),
                         "nodes 8, profile hasty, packet 1400, serf, drills resume: restart 100% 1s 1s at 1s for 40s",
                         3),
                 new Mutant(
                         "S31",
                         "values that are not finite are accepted",
-                        replace("io.gossip.coordinate.Coordinate.isFinite", FixedValue.value(true)),
+                        replace("Coordinate.isFinite", FixedValue.value(true)),
                         "nodes 8" + SERF,
                         3),
                 new Mutant(
                         "S26",
                         "an old intent counts as a new one",
-                        weave("io.gossip.serf.MemberLifecycle.leaveIntent", SerfAdvice.Gullible.class),
+                        weave("MemberLifecycle.leaveIntent", SerfAdvice.Gullible.class),
                         "nodes 8" + SERF,
                         1),
                 new Mutant(
                         "S27",
                         "a node that leaves has failed",
-                        weave("io.gossip.serf.MemberLifecycle.left", SerfAdvice.Suspicious.class),
+                        weave("MemberLifecycle.left", SerfAdvice.Suspicious.class),
                         "nodes 8" + SERF,
                         1),
                 new Mutant(
                         "S27",
                         "nodes that are gone are forgotten too soon",
-                        weave("io.gossip.serf.MemberLifecycle.reap", SerfAdvice.Hasty.class),
+                        weave("MemberLifecycle.reap", SerfAdvice.Hasty.class),
                         "nodes 8" + SERF,
                         1),
                 new Mutant(
                         "S33",
                         "events are told on the loop",
-                        weave("io.gossip.runtime.Backlog.add", MutantAdvice.OnTheLoop.class),
+                        weave("Backlog.add", MutantAdvice.OnTheLoop.class),
                         "nodes 5" + TROUBLE,
                         1),
                 new Mutant(
@@ -452,13 +450,13 @@ final class SafetyMutants {
                 new Mutant(
                         "S33",
                         "what the application throws is let through",
-                        weave("io.gossip.runtime.UserCode.ask", MutantAdvice.Unguarded.class),
+                        weave("UserCode.ask", MutantAdvice.Unguarded.class),
                         "nodes 5" + TROUBLE,
                         1),
                 new Mutant(
                         "S34",
                         "a refusal is a suspicion like any other",
-                        replace(WIRE + "Message$Suspect.refused", FixedValue.value(false)),
+                        replace("Message$Suspect.refused", FixedValue.value(false)),
                         "nodes 8" + LAN + "crash 30% at 5s for 20s",
                         1),
                 new Mutant(
@@ -470,7 +468,7 @@ final class SafetyMutants {
                 new Mutant(
                         "S35",
                         "members that have left offer their instances",
-                        weave("io.gossip.discovery.Offer.of", SerfAdvice.Haunted.class),
+                        weave("Offer.of", SerfAdvice.Haunted.class),
                         "nodes 5, profile lan, packet 1400, catalogs: deploy 2 1s replaced at 1s for 15s",
                         1),
                 new Mutant(
@@ -482,7 +480,7 @@ final class SafetyMutants {
                 new Mutant(
                         "S17",
                         "events wait without a bound",
-                        weave("io.gossip.runtime.Backlog.add", MutantAdvice.Countless.class),
+                        weave("Backlog.add", MutantAdvice.Countless.class),
                         "nodes 16, profile hasty, packet 1400, applications 1: delegate blocks 50% at 1s for 20s;"
                                 + " flip 2s 1s partition 50% at 1s for 19s",
                         1));

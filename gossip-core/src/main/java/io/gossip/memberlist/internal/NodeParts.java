@@ -1,0 +1,397 @@
+package io.gossip.memberlist.internal;
+
+import io.gossip.internal.Capability;
+import io.gossip.memberlist.AdmissionConfig;
+import io.gossip.memberlist.BroadcastQueue;
+import io.gossip.memberlist.CompositeDelegate;
+import io.gossip.memberlist.Environment;
+import io.gossip.memberlist.EventDelegate;
+import io.gossip.memberlist.MemberlistConfig;
+import io.gossip.memberlist.MemberlistMetrics;
+import io.gossip.memberlist.Node;
+import io.gossip.memberlist.internal.content.ContentServer;
+import io.gossip.memberlist.internal.content.PageExchange;
+import io.gossip.memberlist.internal.delegate.Application;
+import io.gossip.memberlist.internal.delegate.DelegateCalls;
+import io.gossip.memberlist.internal.join.Absence;
+import io.gossip.memberlist.internal.join.AntiEntropy;
+import io.gossip.memberlist.internal.join.Joiner;
+import io.gossip.memberlist.internal.join.Reachability;
+import io.gossip.memberlist.internal.join.Rejoiner;
+import io.gossip.memberlist.internal.join.Relocation;
+import io.gossip.memberlist.internal.link.KeyHolders;
+import io.gossip.memberlist.internal.link.MissingKeys;
+import io.gossip.memberlist.internal.link.PacketKeys;
+import io.gossip.memberlist.internal.link.PacketSender;
+import io.gossip.memberlist.internal.link.PendingAcks;
+import io.gossip.memberlist.internal.link.SecureStreams;
+import io.gossip.memberlist.internal.link.StreamClient;
+import io.gossip.memberlist.internal.link.TcpFallback;
+import io.gossip.memberlist.internal.probe.FailureDetector;
+import io.gossip.memberlist.internal.probe.Helpers;
+import io.gossip.memberlist.internal.probe.IndirectPings;
+import io.gossip.memberlist.internal.probe.Probe;
+import io.gossip.memberlist.internal.proof.Chains;
+import io.gossip.memberlist.internal.proof.Proofs;
+import io.gossip.memberlist.internal.receive.PacketReceiver;
+import io.gossip.memberlist.internal.receive.SourceLimit;
+import io.gossip.memberlist.internal.receive.StreamServer;
+import io.gossip.memberlist.internal.report.BadInput;
+import io.gossip.memberlist.internal.report.GuardedMetrics;
+import io.gossip.memberlist.internal.report.Warnings;
+import io.gossip.memberlist.internal.spread.Gossiper;
+import io.gossip.memberlist.internal.spread.Shortcut;
+import io.gossip.memberlist.internal.swim.Admission;
+import io.gossip.memberlist.internal.swim.Claims;
+import io.gossip.memberlist.internal.swim.Corrections;
+import io.gossip.memberlist.internal.swim.Hearsay;
+import io.gossip.memberlist.internal.swim.Intake;
+import io.gossip.memberlist.internal.swim.LocalHealth;
+import io.gossip.memberlist.internal.swim.Membership;
+import io.gossip.memberlist.internal.swim.OwnMeta;
+import io.gossip.memberlist.internal.swim.OwnState;
+import io.gossip.memberlist.internal.swim.RollCall;
+import io.gossip.memberlist.internal.swim.SecondOpinion;
+import io.gossip.memberlist.internal.table.MemberEntry;
+import io.gossip.memberlist.internal.table.MemberTable;
+import io.gossip.memberlist.internal.table.Plausibility;
+import io.gossip.memberlist.internal.table.PortMask;
+import io.gossip.memberlist.internal.watch.Watches;
+import io.gossip.runtime.ConfigurationException;
+import io.gossip.runtime.EventLoop;
+import io.gossip.runtime.LogLimiter;
+import io.gossip.transport.Connection;
+import io.gossip.transport.ConnectionHandler;
+import io.gossip.transport.Transport;
+import io.gossip.wire.Address;
+import io.gossip.wire.MessageCodec;
+import io.gossip.wire.PacketFraming;
+import io.gossip.wire.Versions;
+import java.net.InetSocketAddress;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.IntSupplier;
+import org.jspecify.annotations.Nullable;
+
+/** The components of one node, wired to each other and to the transport; {@code MemberlistNode} starts, uses and stops them. */
+public final class NodeParts implements Transport.Handler {
+
+    public final Address address;
+    public final Warnings warnings;
+    public final BadInput badInput;
+    public final MemberlistMetrics metrics;
+    public final Application application;
+    public final OwnMeta ownMeta;
+    public final Proofs proofs;
+    public final Chains chains;
+    public final PageExchange pages;
+    public final MemberTable table;
+    public final LocalHealth health;
+    public final List<BroadcastQueue> queues = new ArrayList<>();
+    public final PacketSender sender;
+    public final Gossiper gossiper;
+    public final RollCall rollCall;
+    public final Hearsay hearsay;
+    public final Absence absence;
+    public final Membership membership;
+    public final OwnState own;
+    public final Intake intake;
+    public final Reachability reachability;
+    public final Relocation relocation;
+    public final StreamClient streamClient;
+    public final PendingAcks pendingAcks;
+    public final IndirectPings indirectPings;
+    public final Probe.Tools probeTools;
+    public final FailureDetector failureDetector;
+    public final Watches watches;
+    public final AntiEntropy antiEntropy;
+    public final Joiner joiner;
+    public final Rejoiner rejoiner;
+    public final PacketReceiver receiver;
+    public final StreamServer streamServer;
+    public final @Nullable PacketKeys packetKeys;
+    private final MemberlistConfig config;
+    private final IntSupplier longestBroadcast;
+
+    /**
+     * Creates all components without starting them.
+     *
+     * @throws ConfigurationException if there is no address to announce, or it is in none of the allowed networks
+     */
+    public NodeParts(
+            MemberlistConfig config,
+            Environment environment,
+            CompositeDelegate delegate,
+            EventDelegate watcher,
+            DelegateCalls calls,
+            MemberlistMetrics reports) {
+        this.config = config;
+        this.address = advertisedAddress(config, environment.transport());
+        requireAllowed(address, config.admission());
+        EventLoop loop = environment.loop();
+        Transport transport = environment.transport();
+        MessageCodec codec = config.framing().codec().create(config.framing().limits());
+        PacketFraming packets = new PacketFraming(config.framing(), codec, environment.nonces());
+        PortMask ports =
+                new PortMask(config.protocolVersion(), transport.localAddress().getPort());
+        this.longestBroadcast =
+                () -> PacketSender.longestBroadcast(config.gossip().packetSize(), packets);
+        this.metrics = new GuardedMetrics(reports, new LogLimiter(loop));
+        this.warnings = new Warnings(loop);
+        this.badInput = new BadInput(warnings, new LogLimiter(loop), metrics);
+        this.application = new Application(delegate, watcher, this::changed, calls, config, loop, badInput, metrics);
+        this.table = new MemberTable(config.name(), environment.random(), metrics);
+        this.health = new LocalHealth(config.probing().awarenessMaxMultiplier(), metrics);
+        this.sender = new PacketSender(config.gossip().packetSize(), packets, codec, transport, queues, metrics);
+        this.gossiper = new Gossiper(config, loop, table, queues, sender, metrics);
+        BroadcastQueue news = addBroadcastQueue();
+        boolean certified = transport.hasCertificate();
+        Plausibility plausibility = new Plausibility(config.admission(), table, badInput);
+        this.chains = new Chains(config, loop, table, this::streamClient);
+        this.pages = new PageExchange(config, loop, table, this::streamClient, badInput);
+        this.proofs =
+                new Proofs(config, environment.identities(), codec, table, chains, sender, plausibility, warnings);
+        this.ownMeta = new OwnMeta(config, address, application, sender, proofs);
+        this.pendingAcks = new PendingAcks(environment.nonces());
+        Shortcut shortcut = new Shortcut(config, loop, table, sender, this::keyIsNew);
+        LogLimiter seldom = Probe.newLimiter(loop);
+        TcpFallback tcp = new TcpFallback(config.probing(), seldom);
+        this.rollCall = new RollCall(config, loop, table, pendingAcks, sender, this::streamClient, tcp, this::keyIsNew);
+        this.hearsay = new Hearsay(config, loop, table, rollCall);
+        this.absence = new Absence(config, loop, table, rollCall, news, this::exchange, this::askSeeds);
+        Admission admission = new Admission(application, table, config.name());
+        Claims claims = new Claims(config, loop, table, sender, rollCall, application, warnings);
+        SecondOpinion secondOpinion = new SecondOpinion(config, table, health, pendingAcks, sender);
+        this.membership = new Membership(
+                config,
+                loop,
+                table,
+                news,
+                application,
+                plausibility,
+                admission,
+                claims,
+                secondOpinion,
+                proofs,
+                metrics);
+        this.own = new OwnState(
+                config,
+                table,
+                membership,
+                plausibility,
+                claims,
+                proofs,
+                health,
+                shortcut,
+                this::mayRefute,
+                warnings,
+                new LogLimiter(loop),
+                metrics,
+                announcedVersions(config.versions(), transport));
+        this.intake = new Intake(
+                config, table, membership, own, ports, proofs, admission, hearsay, claims, absence::isOutOfDate);
+        this.packetKeys = certified
+                ? new PacketKeys(
+                        config.framing().keyring(),
+                        loop,
+                        environment.nonces(),
+                        SecureStreams.trustOf(transport),
+                        new KeyHolders(config, table, this::streamClient))
+                : null;
+        SecureStreams streams = new SecureStreams(
+                loop, transport, config.framing(), codec, environment.nonces(), table::memberAt, packetKeys, badInput);
+        this.streamClient = new StreamClient(loop, streams, badInput, metrics);
+        Helpers helpers = new Helpers(config, loop, table);
+        this.probeTools = new Probe.Tools(
+                config,
+                loop,
+                table,
+                membership,
+                application,
+                health,
+                pendingAcks,
+                helpers,
+                sender,
+                shortcut,
+                streamClient,
+                tcp,
+                seldom,
+                this::answered,
+                warnings,
+                metrics);
+        this.failureDetector = new FailureDetector(probeTools, environment.random());
+        this.watches = new Watches(probeTools, failureDetector, streams, badInput, environment.random());
+        this.antiEntropy = new AntiEntropy(
+                config,
+                loop,
+                table,
+                intake,
+                own,
+                proofs,
+                hearsay,
+                absence,
+                application,
+                streamClient,
+                metrics,
+                environment.random(),
+                warnings);
+        this.reachability = new Reachability(
+                config, loop, table, own, pendingAcks, sender, member -> exchange(member, ended -> {}), warnings);
+        this.relocation = new Relocation(config, loop, environment.ownAddress(), table, own, reachability);
+        this.joiner = new Joiner(
+                environment.resolver(),
+                antiEntropy,
+                transport.localAddress().getPort(),
+                config.admission().requireNodeNames());
+        this.rejoiner = new Rejoiner(
+                config,
+                loop,
+                environment.random(),
+                table,
+                joiner,
+                antiEntropy,
+                to -> to.equals(table.self().address().socketAddress()) || to.equals(transport.localAddress()),
+                warnings);
+        this.indirectPings = new IndirectPings(config, loop, table, ports, pendingAcks, sender, badInput);
+        SourceLimit sources = new SourceLimit(loop, config.input().packetsPerSecondPerSource());
+        this.receiver = new PacketReceiver(
+                config,
+                sources,
+                packets,
+                table,
+                ports,
+                proofs,
+                intake,
+                own,
+                pendingAcks,
+                indirectPings,
+                pinger -> {
+                    absence.pinged();
+                    reachability.pinged();
+                    helpers.pingedBy(pinger);
+                },
+                rejoiner::pingedByStranger,
+                certified ? new MissingKeys(loop, table, streamClient, config) : null,
+                packetKeys,
+                sender,
+                new Corrections(config, loop, table, sender, proofs),
+                application,
+                badInput,
+                metrics);
+        this.streamServer = new StreamServer(
+                config.streams(),
+                own::answersTo,
+                loop,
+                sources,
+                streams,
+                antiEntropy,
+                new ContentServer(chains::get, pages::get),
+                application,
+                badInput,
+                metrics);
+    }
+
+    /** Adds a queue whose messages are sent after those of the queues added earlier. */
+    public BroadcastQueue addBroadcastQueue() {
+        BroadcastQueue queue = new BroadcastQueue(
+                sender::encode,
+                config.gossip().retransmitMultiplier(),
+                longestBroadcast,
+                table::size,
+                gossiper::newsQueued);
+        queues.add(queue);
+        return queue;
+    }
+
+    @Override
+    public void packetReceived(InetSocketAddress source, ByteBuffer packet) {
+        receiver.receive(source, packet);
+    }
+
+    @Override
+    public ConnectionHandler connectionAccepted(Connection connection) {
+        return streamServer.accept(connection);
+    }
+
+    @Override
+    public void connectionRefused(InetSocketAddress source) {
+        badInput.overloaded(source, "open streams");
+    }
+
+    @Override
+    public void connectionInsecure(InetSocketAddress source, String why) {
+        badInput.insecure(source, why);
+    }
+
+    @Override
+    public boolean readsQuic(InetSocketAddress address) {
+        MemberEntry member = table.memberAt(address);
+        return member != null && member.versions().readsQuic();
+    }
+
+    @Override
+    public void quicConnectionsCounted(int connections) {
+        metrics.quicConnectionsCounted(connections);
+    }
+
+    /** Whether many members may lack the key of this node's packets. */
+    public boolean keyIsNew() {
+        return packetKeys != null && packetKeys.areSpreading();
+    }
+
+    // The following methods let a component call one that is created after it.
+
+    private void changed(Node member) {
+        watches.changed(member);
+    }
+
+    private void answered(MemberEntry member, long probeBegunAt) {
+        watches.answered(member, probeBegunAt);
+    }
+
+    private boolean mayRefute() {
+        return reachability.accused();
+    }
+
+    private void askSeeds() {
+        rejoiner.askSeedsAnyway();
+    }
+
+    private void exchange(InetSocketAddress member, Consumer<@Nullable String> done) {
+        antiEntropy.exchange(member, false, done);
+    }
+
+    private StreamClient streamClient() {
+        return streamClient;
+    }
+
+    private static Versions announcedVersions(Versions configured, Transport transport) {
+        Versions versions = transport.hasCertificate() ? configured.withTls().with(Capability.KEY_DETAILS) : configured;
+        return transport.hasQuic() ? versions.withQuic() : versions;
+    }
+
+    private static Address advertisedAddress(MemberlistConfig config, Transport transport) {
+        Address configured = config.advertisedAddress();
+        if (configured != null) {
+            return configured;
+        }
+        InetSocketAddress bound = transport.localAddress();
+        if (bound.getAddress().isAnyLocalAddress()) {
+            throw new ConfigurationException(
+                    "advertisedAddress", "not set", "an address others can reach, because all interfaces are bound");
+        }
+        return Address.of(bound);
+    }
+
+    /** Rejects a configuration that memberlist accepts: its node would be missing in its own table. */
+    private static void requireAllowed(Address own, AdmissionConfig admission) {
+        if (!admission.allows(own.socketAddress().getAddress())) {
+            throw new ConfigurationException(
+                    "allowedNetworks",
+                    admission.allowedNetworks(),
+                    "networks of which one contains the address of this node, " + own);
+        }
+    }
+}

@@ -1,0 +1,7 @@
+/**
+ * Calls the application's delegates, on the event loop or on another thread. Start at {@code Application}, the protocol's view of them.
+ */
+@NullMarked
+package io.gossip.memberlist.internal.delegate;
+
+import org.jspecify.annotations.NullMarked;

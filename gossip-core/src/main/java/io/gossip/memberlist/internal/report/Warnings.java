@@ -1,0 +1,54 @@
+package io.gossip.memberlist.internal.report;
+
+import io.gossip.memberlist.Warning;
+import io.gossip.runtime.EventLoop;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.helpers.MessageFormatter;
+
+/** Remembers the last log messages about problems that operators have to solve, such as a wrong key or a blocked port. */
+public final class Warnings {
+
+    private static final int MOST = 20;
+
+    private final EventLoop loop;
+
+    /** By kind and peer, so that a message that is repeated replaces the earlier one; the last one comes last. */
+    private final Map<List<Object>, Warning> known = new LinkedHashMap<>();
+
+    private volatile List<Warning> published = List.of();
+
+    public Warnings(EventLoop loop) {
+        this.loop = loop;
+    }
+
+    /**
+     * Remembers a message. Must be called on the event loop.
+     *
+     * @param peer what it is about, so that messages about others are kept
+     * @param format as for a logger
+     * @return the text for the log
+     */
+    public String add(Object peer, String format, @Nullable Object... arguments) {
+        String text = MessageFormatter.arrayFormat(format, arguments).getMessage();
+        List<Object> key = List.of(format, peer);
+        known.remove(key);
+        known.put(key, new Warning(loop.calendarTime(), text));
+        if (known.size() > MOST) {
+            known.remove(known.keySet().iterator().next());
+        }
+        List<Warning> lastFirst = new ArrayList<>(known.values());
+        Collections.reverse(lastFirst);
+        published = List.copyOf(lastFirst);
+        return text;
+    }
+
+    /** The last one first. May be called from any thread. */
+    public List<Warning> last() {
+        return published;
+    }
+}
