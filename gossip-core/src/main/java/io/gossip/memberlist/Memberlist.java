@@ -62,10 +62,11 @@ public final class Memberlist implements AutoCloseable {
         this.config = config;
         this.outbox = new Outbox(environment.loop(), environment.dispatcher(), this::publish);
         this.meta = new StoredMeta(delegate.node(), initialMeta);
+        CompositeDelegate delegates = delegate.withNode(meta);
         this.node = new MemberlistNode(
                 config,
                 environment,
-                delegate.withNode(meta),
+                () -> delegates,
                 MemberlistNode.NOBODY,
                 new DelegateCalls.OffLoop(environment.loop(), outbox, delegate.events(), config.input()),
                 metrics);

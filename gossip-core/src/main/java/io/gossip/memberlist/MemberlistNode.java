@@ -2,14 +2,11 @@ package io.gossip.memberlist;
 
 import static io.gossip.runtime.Settings.FOREVER;
 
-import io.gossip.internal.Capability;
 import io.gossip.internal.Internal;
-import io.gossip.internal.ProcessWatch;
+import io.gossip.memberlist.internal.MemberlistLayer;
 import io.gossip.memberlist.internal.NodeParts;
-import io.gossip.memberlist.internal.content.Pages;
 import io.gossip.memberlist.internal.delegate.DelegateCalls;
 import io.gossip.memberlist.internal.delegate.PublishedNodes;
-import io.gossip.memberlist.internal.link.PacketSender;
 import io.gossip.memberlist.internal.probe.RoundTrip;
 import io.gossip.memberlist.internal.table.MemberEntry;
 import io.gossip.runtime.ConfigurationException;
@@ -23,11 +20,9 @@ import io.gossip.wire.NodeState;
 import io.gossip.wire.Versions;
 import io.gossip.wire.WireLimits;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -85,7 +80,7 @@ public final class MemberlistNode {
             CompositeDelegate delegate,
             EventDelegate watcher,
             MemberlistMetrics metrics) {
-        this(config, environment, delegate, watcher, new DelegateCalls.Inline(delegate.events()), metrics);
+        this(config, environment, () -> delegate, watcher, new DelegateCalls.Inline(delegate.events()), metrics);
     }
 
     /**
@@ -113,7 +108,7 @@ public final class MemberlistNode {
             MemberlistMetrics metrics) {
         Outbox outbox = new Outbox(environment.loop(), environment.dispatcher(), () -> false);
         DelegateCalls calls = new DelegateCalls.OffLoop(environment.loop(), outbox, delegate.events(), config.input());
-        return new MemberlistNode(config, environment, delegate, watcher, calls, metrics);
+        return new MemberlistNode(config, environment, () -> delegate, watcher, calls, metrics);
     }
 
     /**
@@ -122,7 +117,7 @@ public final class MemberlistNode {
      *
      * @param config the settings
      * @param environment what the node runs in
-     * @param delegate its other parts must neither block nor throw
+     * @param upper the layer above; its other delegates must neither block nor throw
      * @param watcher called on the event loop; must neither block nor throw
      * @param outbox calls those two delegates
      * @param metrics receives the node's metrics
@@ -131,13 +126,13 @@ public final class MemberlistNode {
     public static MemberlistNode withDispatchedFilters(
             MemberlistConfig config,
             Environment environment,
-            CompositeDelegate delegate,
+            MemberlistLayer.Upper upper,
             EventDelegate watcher,
             Outbox outbox,
             MemberlistMetrics metrics) {
         DelegateCalls filters = new DelegateCalls.OffLoop(environment.loop(), outbox, NOBODY, config.input());
-        DelegateCalls calls = new DelegateCalls.Inline(delegate.events(), filters);
-        return new MemberlistNode(config, environment, delegate, watcher, calls, metrics);
+        DelegateCalls calls = new DelegateCalls.Inline(() -> upper.delegates().events(), filters);
+        return new MemberlistNode(config, environment, upper, watcher, calls, metrics);
     }
 
     /**
@@ -150,13 +145,13 @@ public final class MemberlistNode {
     MemberlistNode(
             MemberlistConfig config,
             Environment environment,
-            CompositeDelegate delegate,
+            MemberlistLayer.Upper upper,
             EventDelegate watcher,
             DelegateCalls calls,
             MemberlistMetrics reports) {
         this.config = config;
         this.environment = environment;
-        this.parts = new NodeParts(config, environment, delegate, watcher, calls, reports);
+        this.parts = new NodeParts(config, environment, upper, watcher, calls, reports);
     }
 
     /**
@@ -259,26 +254,7 @@ public final class MemberlistNode {
      * @param member its name and address
      */
     public void lookForLost(SeedAddress member) {
-        lookForLost(member, environment.loop().calendarTime());
-    }
-
-    /**
-     * Like {@link #lookForLost(SeedAddress)}, for what is left of the time for which lost members are looked for. May change in any release.
-     *
-     * @param member its name and address
-     * @param since when it was lost
-     */
-    public void lookForLost(SeedAddress member, Instant since) {
-        parts.rejoiner.lookForLost(member, since);
-    }
-
-    /**
-     * When each of the {@link #lostMembers} was lost. May change in any release.
-     *
-     * @return a copy, by name
-     */
-    public Map<String, Instant> lostSince() {
-        return parts.rejoiner.lostSince();
+        parts.lookForLost(member, environment.loop().calendarTime());
     }
 
     /**
@@ -297,15 +273,6 @@ public final class MemberlistNode {
      */
     public boolean isJoining() {
         return parts.rejoiner.isJoining();
-    }
-
-    /**
-     * Sets who is told when {@link #isJoining} becomes false. <b>Internal:</b> this method may change or disappear in any release.
-     *
-     * @param listener gets the reason for each address that has failed
-     */
-    public void afterFirstAttempts(Consumer<List<String>> listener) {
-        parts.rejoiner.afterFirstAttempts(listener);
     }
 
     /** Stops contacting seeds and lost members, for example because this node is about to leave. */
@@ -397,58 +364,7 @@ public final class MemberlistNode {
      * @return null, or the reason why it was not sent
      */
     public @Nullable String sendBestEffort(Address to, Bytes payload) {
-        int room = parts.sender.longestUserMessage();
-        if (payload.length() > room) {
-            return "a message of " + payload.length() + " bytes does not fit into a packet of "
-                    + config.gossip().packetSize() + " bytes, which has room for " + room;
-        }
-        String refusal = refusal(to);
-        if (refusal != null) {
-            return refusal;
-        }
-        parts.sender.sendAlone(
-                List.of(new Message.User(payload)),
-                to.socketAddress(),
-                PacketSender.VERSIONS_UNKNOWN,
-                PacketSender.NO_LISTENER);
-        return null;
-    }
-
-    /**
-     * Sends a member several user messages in one packet, unless they do not fit. <b>Internal:</b> this method may change
-     * or disappear in any release.
-     *
-     * @param member its name; ignored if it is unknown
-     * @param payloads the messages
-     */
-    public void sendTogether(String member, List<Bytes> payloads) {
-        sendAlone(member, payloads.stream().<Message>map(Message.User::new).toList());
-    }
-
-    /**
-     * Sends a member what this node gossips about itself: its announcement, or that it has left. Sends no
-     * announcement if members may lack its key or its chain, because all of them would ask this node at once.
-     * <b>Internal:</b> this method may change or disappear in any release.
-     *
-     * @param member its name; ignored if it is unknown
-     */
-    public void sendOwnState(String member) {
-        MemberEntry self = parts.table.self();
-        if (self.secret()) {
-            return;
-        }
-        if (parts.own.hasLeft()) {
-            sendAlone(member, List.of(new Message.Dead(self.incarnation(), self.name, self.name)));
-        } else if (!parts.keyIsNew()) {
-            parts.proofs.forAllAtOnce(self.announcement()).ifPresent(alive -> sendAlone(member, List.of(alive)));
-        }
-    }
-
-    private void sendAlone(String member, List<Message> messages) {
-        MemberEntry to = parts.table.get(member);
-        if (to != null) {
-            parts.sender.sendAlone(messages, to.address().socketAddress(), to.versions(), PacketSender.NO_LISTENER);
-        }
+        return parts.direct.send(to, payload);
     }
 
     /**
@@ -461,16 +377,7 @@ public final class MemberlistNode {
      *     reason for the failure
      */
     public void sendReliable(Address to, Bytes payload, Consumer<@Nullable String> done) {
-        int longest = config.framing().limits().userMessageBytes();
-        String refusal = payload.length() > longest
-                ? "a message of " + payload.length() + " bytes, but only " + longest + " are allowed"
-                : refusal(to);
-        if (refusal != null) {
-            environment.loop().execute(() -> done.accept(refusal));
-            return;
-        }
-        long timeout = config.streams().timeout().toNanos();
-        parts.streamClient.send(to.socketAddress(), new Message.User(payload), timeout, done);
+        parts.direct.sendReliable(to, payload, done);
     }
 
     /**
@@ -484,33 +391,12 @@ public final class MemberlistNode {
     }
 
     /**
-     * Lets callers watch the process of this node, and returns the means to watch others. Must be called before the start.
-     * <b>Internal:</b> this method may change or disappear in any release.
-     *
-     * @return the same object for the whole life of this node
-     */
-    public ProcessWatch watchProcesses() {
-        parts.own.offer(Capability.HELD_STREAMS);
-        return parts.watches;
-    }
-
-    /**
-     * Exchanges content that is too large for the meta. Not for applications: it may change in any release.
+     * What Serf uses of this node. Not for applications: it may change in any release.
      *
      * @return the same object each time
      */
-    public Pages pages() {
-        return parts.pages;
-    }
-
-    /**
-     * The names in a member's certificate. Not for applications: it may change in any release.
-     *
-     * @param member the member's name
-     * @return in lower case; null if this node does not verify names
-     */
-    public @Nullable Set<String> certifiedNames(String member) {
-        return parts.proofs.certifiedNames(member);
+    public MemberlistLayer layer() {
+        return parts;
     }
 
     /**
@@ -530,6 +416,7 @@ public final class MemberlistNode {
      * @param done called when the address is free again
      */
     public void shutdown(Runnable done) {
+        parts.direct.stop();
         parts.watches.stop();
         parts.failureDetector.stop();
         parts.absence.stop();
@@ -714,17 +601,6 @@ public final class MemberlistNode {
     }
 
     /**
-     * Adds to the {@link #warnings}. May change in any release.
-     *
-     * @param format as for a logger; a later warning with the same format replaces this one
-     * @param arguments escaped for logs
-     * @return the text, for the caller's log
-     */
-    public String warn(String format, Object... arguments) {
-        return parts.warnings.add("", format, arguments);
-    }
-
-    /**
      * The receiver of this node's metrics.
      *
      * @return logs what the application's own receiver throws
@@ -748,17 +624,6 @@ public final class MemberlistNode {
         } else {
             once.runWithin(timeoutNanos, environment.loop());
         }
-    }
-
-    /** The reason why nothing may be sent to an address, or null. With requireNodeNames, the name of its node must be known. */
-    private @Nullable String refusal(Address to) {
-        if (!config.admission().requireNodeNames()
-                || parts.table.memberAt(to.socketAddress()) != null
-                || parts.table.entries().stream()
-                        .anyMatch(entry -> entry.address().equals(to))) {
-            return null;
-        }
-        return "no node is known at " + to + ", and requireNodeNames is set";
     }
 
     private long randomOffset(Duration interval) {

@@ -1,6 +1,7 @@
 package io.gossip.memberlist;
 
 import io.gossip.internal.Internal;
+import io.gossip.memberlist.internal.delegate.Application;
 import io.gossip.memberlist.internal.join.Joiner;
 import io.gossip.memberlist.internal.link.StreamClient;
 import io.gossip.runtime.EventLoop;
@@ -103,15 +104,7 @@ public final class StateQuery {
     private void learn(PushPull state) {
         for (PushPullNode node : state.nodes()) {
             if (node.state().isMember()) {
-                members.put(
-                        node.name(),
-                        new Node(
-                                node.name(),
-                                node.address(),
-                                node.meta(),
-                                node.versions(),
-                                node.incarnation(),
-                                node.state()));
+                members.put(node.name(), Application.node(node));
             }
         }
         if (enough.test(members.values())) {

@@ -1,7 +1,7 @@
 package io.gossip.serf;
 
 import io.gossip.memberlist.Environment;
-import io.gossip.memberlist.MemberlistNode;
+import io.gossip.memberlist.internal.MemberlistLayer;
 import io.gossip.memberlist.internal.content.Pages;
 import io.gossip.runtime.EventLoop;
 import io.gossip.runtime.LogLimiter;
@@ -42,7 +42,7 @@ import org.slf4j.LoggerFactory;
  * <p>Each version that this node has asked for counts when it arrives, unless a later one has come first. So callers see progress however
  * quickly the versions change, and see them in the order in which they were announced.
  */
-final class AttachmentTracker implements Pages.Store, VersionSearches.Store {
+final class AttachmentTracker implements VersionSearches.Store {
 
     /** After this time without progress an attachment counts as missing, and callers use what the tags say. The search goes on. */
     static final Duration AWAITED_FOR = Duration.ofSeconds(3);
@@ -154,7 +154,7 @@ final class AttachmentTracker implements Pages.Store, VersionSearches.Store {
      * @param own the attachments of this node's previous run
      */
     AttachmentTracker(
-            String self, Environment environment, MemberlistNode node, Runnable changed, Map<Kind, Attachment> own) {
+            String self, Environment environment, MemberlistLayer node, Runnable changed, Map<Kind, Attachment> own) {
         this.loop = environment.loop();
         this.exchange = node.pages();
         this.certifiedNames = node::certifiedNames;
@@ -216,14 +216,14 @@ final class AttachmentTracker implements Pages.Store, VersionSearches.Store {
         searches.receive(message);
     }
 
-    @Override
-    public Bytes get(Bytes fingerprint) {
+    /** A page that another node asks for; no bytes if it is not here. */
+    Bytes get(Bytes fingerprint) {
         Page page = find(fingerprint);
         return page == null ? Bytes.EMPTY : page.bytes();
     }
 
-    @Override
-    public boolean isKeptBy(String member) {
+    /** Whether a member answers requests for the pages of others. Go nodes do not, nor older nodes without an attachment. */
+    boolean isKeptBy(String member) {
         return RelayTree.relays(tree.member(member))
                 || rows.containsKey(new Key(member, Kind.METADATA))
                 || rows.containsKey(new Key(member, Kind.INSTANCES));

@@ -2,10 +2,11 @@ package io.gossip.serf;
 
 import io.gossip.memberlist.BroadcastQueue;
 import io.gossip.memberlist.MemberlistMetrics;
-import io.gossip.memberlist.MemberlistNode;
+import io.gossip.memberlist.internal.MemberlistLayer;
 import io.gossip.wire.Bytes;
 import java.util.EnumMap;
 import java.util.Map;
+import java.util.Objects;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -26,19 +27,15 @@ final class Broadcasts {
 
     private final SerfConfig config;
     private final Map<Kind, BroadcastQueue> queues = new EnumMap<>(Kind.class);
-    private MemberlistMetrics metrics = MemberlistMetrics.NONE;
+    private final MemberlistMetrics metrics;
     private boolean dropping;
 
-    Broadcasts(SerfConfig config) {
+    Broadcasts(SerfConfig config, MemberlistLayer memberlist) {
         this.config = config;
-    }
-
-    /** Creates the queues. Must be called once, before the node starts. */
-    void attach(MemberlistNode node) {
+        this.metrics = memberlist.metrics();
         for (Kind kind : Kind.values()) {
-            queues.put(kind, node.addBroadcastQueue());
+            queues.put(kind, memberlist.addBroadcastQueue());
         }
-        metrics = node.metrics();
     }
 
     /** Queues a message. Returns false if it is too long for a packet. */
@@ -88,10 +85,6 @@ final class Broadcasts {
     }
 
     private BroadcastQueue queue(Kind kind) {
-        BroadcastQueue queue = queues.get(kind);
-        if (queue == null) {
-            throw new IllegalStateException("the broadcast queues have not been created yet");
-        }
-        return queue;
+        return Objects.requireNonNull(queues.get(kind));
     }
 }

@@ -1,6 +1,6 @@
 package io.gossip.serf;
 
-import io.gossip.memberlist.MemberlistNode;
+import io.gossip.memberlist.internal.spread.DirectSender;
 import io.gossip.runtime.EventLoop;
 import io.gossip.runtime.LogLimiter;
 import io.gossip.runtime.Printable;
@@ -14,7 +14,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.LongSupplier;
-import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -91,7 +90,7 @@ final class CatchUp {
     private final Members members;
     private final LogLimiter limiter;
     private final RandomGenerator random;
-    private final Supplier<MemberlistNode> node;
+    private final DirectSender direct;
     private final LongSupplier numbers;
     private final long streamLimitNanos;
     private final Map<String, Missed> behind = new HashMap<>();
@@ -100,7 +99,7 @@ final class CatchUp {
      * Creates an instance for one node.
      *
      * @param random chooses the members that forward events
-     * @param node sends the events
+     * @param direct sends the events
      * @param numbers returns the number of the next {@link Batch}
      */
     CatchUp(
@@ -109,14 +108,14 @@ final class CatchUp {
             Members members,
             LogLimiter limiter,
             RandomGenerator random,
-            Supplier<MemberlistNode> node,
+            DirectSender direct,
             LongSupplier numbers) {
         this.selfName = config.memberlist().name();
         this.loop = loop;
         this.members = members;
         this.limiter = limiter;
         this.random = random;
-        this.node = node;
+        this.direct = direct;
         this.numbers = numbers;
         this.streamLimitNanos =
                 INTERVALS_FOR_STREAM * config.memberlist().gossip().interval().toNanos();
@@ -233,7 +232,7 @@ final class CatchUp {
         missed.streamNumber = numbers.getAsLong();
         missed.streamNanos = now;
         Bytes batch = new Batch(selfName, missed.streamNumber, messages).encode();
-        node.get().sendReliable(row.node().address(), batch, failure -> {
+        direct.sendReliable(row.node().address(), batch, failure -> {
             if (failure != null) {
                 log.debug("Cannot send {} what it has missed: {}", Printable.of(member), failure);
             }
@@ -270,7 +269,7 @@ final class CatchUp {
         List<MemberRow> helpers = members.chooseHelpers(HELPERS, to.name, random);
         for (Bytes message : messages) {
             Bytes relay = new Relay(address.ip(), address.port(), to.name, message).encode();
-            helpers.forEach(helper -> node.get().sendBestEffort(helper.node().address(), relay));
+            helpers.forEach(helper -> direct.send(helper.node().address(), relay));
         }
     }
 }

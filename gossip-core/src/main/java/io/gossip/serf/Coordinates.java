@@ -20,7 +20,6 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -45,7 +44,7 @@ final class Coordinates implements PingDelegate {
     private final Members members;
     private final Vivaldi vivaldi;
     private final LogLimiter limiter;
-    private final Supplier<MemberlistMetrics> metrics;
+    private final MemberlistMetrics metrics;
     private final Consumer<String> answered;
 
     /** By member; read from any thread. */
@@ -61,7 +60,7 @@ final class Coordinates implements PingDelegate {
             Members members,
             RandomGenerator random,
             LogLimiter limiter,
-            Supplier<MemberlistMetrics> metrics,
+            MemberlistMetrics metrics,
             Consumer<String> answered) {
         this.selfName = selfName;
         this.members = members;
@@ -96,12 +95,12 @@ final class Coordinates implements PingDelegate {
                 known.put(node.name(), other);
                 known.put(selfName, vivaldi.own());
                 forgetRemovedMembers();
-                metrics.get().coordinateMoved(before.distanceTo(vivaldi.own()).toNanos());
+                metrics.coordinateMoved(before.distanceTo(vivaldi.own()).toNanos());
             } else {
-                metrics.get().coordinateRejected();
+                metrics.coordinateRejected();
             }
         } catch (WireException | IllegalArgumentException malformed) {
-            metrics.get().coordinateRejected();
+            metrics.coordinateRejected();
             limiter.log(
                     "coordinate",
                     node.name(),

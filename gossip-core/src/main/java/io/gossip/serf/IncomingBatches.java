@@ -1,5 +1,6 @@
 package io.gossip.serf;
 
+import io.gossip.memberlist.internal.spread.DirectSender;
 import io.gossip.runtime.EventLoop;
 import io.gossip.runtime.Timer;
 import io.gossip.wire.Bytes;
@@ -8,6 +9,7 @@ import java.util.ArrayDeque;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Queue;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,7 +32,10 @@ final class IncomingBatches {
 
     private final EventLoop loop;
     private final UserEvents events;
-    private final DirectBroadcasts direct;
+    private final BooleanSupplier busy;
+    private final Members members;
+    private final Audience audience;
+    private final DirectSender direct;
     private final Broadcasts gossip;
 
     /** By author, in the order of arrival. */
@@ -39,9 +44,20 @@ final class IncomingBatches {
     private int waitingBytes;
     private @Nullable Timer pause;
 
-    IncomingBatches(EventLoop loop, UserEvents events, DirectBroadcasts direct, Broadcasts gossip) {
+    /** {@code busy} says whether the listeners have enough to do. */
+    IncomingBatches(
+            EventLoop loop,
+            UserEvents events,
+            BooleanSupplier busy,
+            Members members,
+            Audience audience,
+            DirectSender direct,
+            Broadcasts gossip) {
         this.loop = loop;
         this.events = events;
+        this.busy = busy;
+        this.members = members;
+        this.audience = audience;
         this.direct = direct;
         this.gossip = gossip;
     }
@@ -53,7 +69,7 @@ final class IncomingBatches {
      */
     void receive(Batch batch) throws WireException {
         if (batch.messages().isEmpty()) {
-            direct.confirm(batch, events.keptSince()); // it belongs to a leave, which does not wait for listeners
+            confirm(batch); // it belongs to a leave, which does not wait for listeners
             return;
         }
         Waiting arrived = decode(batch);
@@ -63,6 +79,16 @@ final class IncomingBatches {
             waitingBytes += arrived.bytes;
         }
         deliver();
+    }
+
+    /** Whether the listeners have enough to do, so that this node should take no event that will come again. */
+    boolean isBusy() {
+        return busy.getAsBoolean();
+    }
+
+    /** Whether to take an event that arrives alone. Without gossip it was relayed, and its author repeats it until it is confirmed. */
+    boolean takesSingleEvent() {
+        return !isBusy() || audience.needsGossip();
     }
 
     void close() {
@@ -86,11 +112,11 @@ final class IncomingBatches {
     }
 
     private void deliver() {
-        boolean forward = direct.needsGossip();
+        boolean forward = audience.needsGossip();
         while (!waiting.isEmpty()) {
             Waiting first = waiting.values().iterator().next();
             while (!first.events.isEmpty()) {
-                if (direct.isBusy()) {
+                if (busy.getAsBoolean()) {
                     deliverLater();
                     return;
                 }
@@ -100,7 +126,15 @@ final class IncomingBatches {
                 }
             }
             remove(first.batch.from());
-            direct.confirm(first.batch, events.keptSince());
+            confirm(first.batch);
+        }
+    }
+
+    private void confirm(Batch batch) {
+        MemberRow author = members.get(batch.from());
+        if (author != null) {
+            BatchReceipt receipt = new BatchReceipt(members.selfName(), batch.number(), events.keptSince());
+            direct.send(author.node().address(), receipt.encode());
         }
     }
 

@@ -14,8 +14,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.function.BooleanSupplier;
-import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -53,6 +51,27 @@ final class MemberLifecycle implements EventDelegate {
     /** In a large cluster, one of them stays for this many present members. */
     private static final int PRESENT_PER_LEFT = 4;
 
+    /** The node that these rules belong to. */
+    interface Owner {
+        /** Whether this node neither is leaving nor has left. */
+        boolean isStaying();
+
+        /** Announces this node, because a leave intent names it. */
+        void refuteLeave();
+
+        /** A node has become a member or returned. */
+        void joined(MemberRow row);
+
+        /** A member has become {@code LEAVING}. */
+        void leaves(MemberRow row);
+
+        /** A member has left, so the node should not try to reach it again. */
+        void left(String name);
+
+        /** A member has returned soon after it had failed. */
+        void flapped();
+    }
+
     private final EventLoop loop;
     private final LogLimiter limiter;
     private final LamportClock clock;
@@ -67,13 +86,8 @@ final class MemberLifecycle implements EventDelegate {
     private final @Nullable ReconnectTimeouts ownTimeouts;
     private final long leftNanos;
     private final int maxMembers;
-    private final BooleanSupplier staying;
-    private final Runnable refutation;
-    private final Consumer<String> onLeft;
     private final CutOffCheck cutOffCheck;
-    private final Runnable flapped;
-    private Consumer<MemberRow> onJoined = row -> {};
-    private Consumer<MemberRow> onLeaving = row -> {};
+    private final Owner owner;
 
     /**
      * Creates the rules for one node.
@@ -85,11 +99,8 @@ final class MemberLifecycle implements EventDelegate {
      * @param members the member table
      * @param outbox publishes changes
      * @param listeners get the events
-     * @param staying whether this node neither is leaving nor has left
-     * @param refutation announces this node, to refute a leave intent about it
-     * @param onLeft called with the name of a member that has left, so that the node does not try to reach it again
      * @param cutOffCheck detects when most members fail at once
-     * @param flapped called when a member returns soon after it has failed
+     * @param owner the node
      */
     MemberLifecycle(
             EventLoop loop,
@@ -99,11 +110,8 @@ final class MemberLifecycle implements EventDelegate {
             Members members,
             Outbox outbox,
             Listeners listeners,
-            BooleanSupplier staying,
-            Runnable refutation,
-            Consumer<String> onLeft,
             CutOffCheck cutOffCheck,
-            Runnable flapped) {
+            Owner owner) {
         this.loop = loop;
         this.limiter = new LogLimiter(loop);
         this.clock = clock;
@@ -121,21 +129,8 @@ final class MemberLifecycle implements EventDelegate {
         this.leftNanos = config.tombstoneTimeout().toNanos();
         this.keepsAllThatLeft = config.tombstoneTimeoutIsSet;
         this.maxMembers = config.memberlist().admission().maxMembers();
-        this.staying = staying;
-        this.refutation = refutation;
-        this.onLeft = onLeft;
         this.cutOffCheck = cutOffCheck;
-        this.flapped = flapped;
-    }
-
-    /** Sets what is called when a node has become a member or returned. */
-    void onJoined(Consumer<MemberRow> follower) {
-        onJoined = follower;
-    }
-
-    /** Sets what is called when a member has become {@code LEAVING}. */
-    void onLeaving(Consumer<MemberRow> follower) {
-        onLeaving = follower;
+        this.owner = owner;
     }
 
     /** memberlist: a node became a member or returned (6.2). */
@@ -155,14 +150,14 @@ final class MemberLifecycle implements EventDelegate {
             row.newsAtNanos = loop.nanoTime();
             members.add(row);
             if (row.status == MemberStatus.LEAVING) {
-                onLeaving.accept(row);
+                owner.leaves(row);
             }
         } else {
             boolean moved = !node.address().equals(row.node().address());
             row.because(moved ? Reason.MOVED : Reason.RETURNED, List.of(), loop);
             announced(row, node);
             if (row.status == MemberStatus.FAILED && loop.nanoTime() - row.goneAtNanos < FLAP_NANOS) {
-                flapped.run();
+                owner.flapped();
             }
             row.status = MemberStatus.ALIVE;
             row.prune = false;
@@ -172,7 +167,7 @@ final class MemberLifecycle implements EventDelegate {
             log.debug("Member joined: {} {}", Printable.of(node.name()), node.address());
         }
         cutOffCheck.joined(row);
-        onJoined.accept(row);
+        owner.joined(row);
         emit(MemberEvent.Type.JOIN, row);
     }
 
@@ -191,8 +186,7 @@ final class MemberLifecycle implements EventDelegate {
             log.debug("Member {} is reported gone, but its status is already {}", Printable.of(row.name), row.status);
             return;
         }
-        boolean intended =
-                row.status == MemberStatus.LEAVING || (node.state() == NodeState.LEFT && !staying.getAsBoolean());
+        boolean intended = row.status == MemberStatus.LEAVING || (node.state() == NodeState.LEFT && !owner.isStaying());
         if (!intended && !row.suspected) {
             cutOffCheck.fellSilent(row);
         }
@@ -210,7 +204,7 @@ final class MemberLifecycle implements EventDelegate {
         }
         emit(intended ? MemberEvent.Type.LEAVE : MemberEvent.Type.FAILED, row);
         if (intended) {
-            onLeft.accept(row.name);
+            owner.left(row.name);
         }
         if (intended && row.prune) {
             loop.schedule(pruneDelayNanos, () -> pruneIfStillGone(row));
@@ -304,7 +298,7 @@ final class MemberLifecycle implements EventDelegate {
         row.statusTime = intent.time();
         row.mayBeLeave = false;
         boolean mayBeSuccessor = row.claimedUntilNanos != null && loop.nanoTime() - row.claimedUntilNanos < 0;
-        if (row.status == MemberStatus.LEAVING && !mayBeSuccessor && (staying.getAsBoolean() || !members.isSelf(row))) {
+        if (row.status == MemberStatus.LEAVING && !mayBeSuccessor && (owner.isStaying() || !members.isSelf(row))) {
             row.because(Reason.RECOVERED, List.of(), loop);
             row.status = MemberStatus.ALIVE;
             row.prune = false;
@@ -355,9 +349,9 @@ final class MemberLifecycle implements EventDelegate {
         if (order < 0 || (order == 0 && !row.mayBeLeave)) {
             return false;
         }
-        if (members.isSelf(row) && staying.getAsBoolean()) {
+        if (members.isSelf(row) && owner.isStaying()) {
             log.debug("Refuting a leave intent about this node");
-            refutation.run();
+            owner.refuteLeave();
             return false;
         }
         // Stored even if nothing else changes. Otherwise two nodes would forward the same intent to each other forever.
@@ -369,7 +363,7 @@ final class MemberLifecycle implements EventDelegate {
                 row.status = MemberStatus.LEAVING;
                 members.changed(row);
                 outbox.changed();
-                onLeaving.accept(row);
+                owner.leaves(row);
             }
             case FAILED -> {
                 row.because(Reason.DECLARED, declaredBy, loop);
@@ -377,7 +371,7 @@ final class MemberLifecycle implements EventDelegate {
                 row.suspected = false;
                 members.changed(row);
                 log.debug("Member left after it had failed: {}", Printable.of(row.name));
-                onLeft.accept(row.name);
+                owner.left(row.name);
                 emit(MemberEvent.Type.LEAVE, row);
             }
             case LEAVING, LEFT -> {}

@@ -1,6 +1,6 @@
 package io.gossip.serf;
 
-import io.gossip.memberlist.MemberlistNode;
+import io.gossip.memberlist.internal.MemberlistLayer;
 import io.gossip.runtime.EventLoop;
 import io.gossip.runtime.Printable;
 import io.gossip.serf.PushPullState.Origin;
@@ -9,7 +9,6 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -43,14 +42,14 @@ final class Mergers {
     private final EventLoop loop;
     private final Members members;
     private final Consumer<Query> asker;
-    private final Supplier<MemberlistNode> memberlist;
+    private final MemberlistLayer memberlist;
 
     private long cluster;
     private @Nullable Long inCompanySince;
     private long tellsFrom;
     private long logsFrom;
 
-    Mergers(EventLoop loop, Members members, Consumer<Query> asker, Supplier<MemberlistNode> memberlist) {
+    Mergers(EventLoop loop, Members members, Consumer<Query> asker, MemberlistLayer memberlist) {
         this.loop = loop;
         this.members = members;
         this.asker = asker;
@@ -99,14 +98,12 @@ final class Mergers {
         if (query.name().equals(QUERY) && isPast(logsFrom)) {
             logsFrom = loop.nanoTime() + WINDOW.toNanos();
             tellsFrom = logsFrom;
-            String warning = memberlist
-                    .get()
-                    .warn(
-                            "Two clusters that did not know each other have merged: '{}' met the other one at {}. Calls can"
-                                    + " now cross between them. If they should stay apart, restart one of them with a label"
-                                    + " of its own",
-                            Printable.of(query.sourceNode()),
-                            Printable.of(new String(query.payload().toArray(), StandardCharsets.UTF_8)));
+            String warning = memberlist.warn(
+                    "Two clusters that did not know each other have merged: '{}' met the other one at {}. Calls can"
+                            + " now cross between them. If they should stay apart, restart one of them with a label"
+                            + " of its own",
+                    Printable.of(query.sourceNode()),
+                    Printable.of(new String(query.payload().toArray(), StandardCharsets.UTF_8)));
             log.warn("{}", warning);
         }
     }

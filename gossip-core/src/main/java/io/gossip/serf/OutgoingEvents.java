@@ -1,6 +1,6 @@
 package io.gossip.serf;
 
-import io.gossip.memberlist.MemberlistNode;
+import io.gossip.memberlist.internal.MemberlistLayer;
 import io.gossip.runtime.EventLoop;
 import io.gossip.wire.Bytes;
 import java.util.ArrayDeque;
@@ -54,7 +54,9 @@ final class OutgoingEvents {
     private final EventLoop loop;
     private final UserEvents events;
     private final BooleanSupplier busy;
-    private final DirectBroadcasts direct;
+    private final MemberlistLayer memberlist;
+    private final Audience audience;
+    private final EventSender direct;
     private final Broadcasts gossip;
     private final int most;
     private final Deque<Event> waiting = new ArrayDeque<>();
@@ -71,12 +73,16 @@ final class OutgoingEvents {
             EventLoop loop,
             UserEvents events,
             BooleanSupplier busy,
-            DirectBroadcasts direct,
+            MemberlistLayer memberlist,
+            Audience audience,
+            EventSender direct,
             Broadcasts gossip,
             int most) {
         this.loop = loop;
         this.events = events;
         this.busy = busy;
+        this.memberlist = memberlist;
+        this.audience = audience;
         this.direct = direct;
         this.gossip = gossip;
         this.most = most;
@@ -89,33 +95,33 @@ final class OutgoingEvents {
      * @throws IllegalArgumentException if it is too long
      * @throws RejectedExecutionException if too many events are waiting
      */
-    void send(MemberlistNode node, String name, Bytes payload, boolean coalesce, Consumer<@Nullable String> sent) {
+    void send(String name, Bytes payload, boolean coalesce, Consumer<@Nullable String> sent) {
         int length = UserEventMessage.longest(name, payload);
-        if (length > Math.min(node.longestMessage(), UserEvents.MAX_BYTES)) {
+        if (length > Math.min(memberlist.longestMessage(), UserEvents.MAX_BYTES)) {
             throw new IllegalArgumentException("the event '" + name + "' takes " + length
-                    + " bytes, which do not fit into a packet: there is room for " + node.longestMessage());
+                    + " bytes, which do not fit into a packet: there is room for " + memberlist.longestMessage());
         }
         if (waiting.size() >= most) {
             throw new RejectedExecutionException(
                     most + " user events are waiting to be sent. Wait for the futures of earlier ones");
         }
         waiting.add(new Event(name, payload, coalesce, sent));
-        sendMore(node);
+        sendMore();
     }
 
     /** Sends waiting events while there is room. */
-    void sendMore(MemberlistNode node) {
+    void sendMore() {
         if (waiting.isEmpty() || pausing) {
             return;
         }
-        boolean directly = direct.isDirect();
-        boolean byGossip = direct.needsGossip();
+        boolean directly = audience.isDirect();
+        boolean byGossip = audience.needsGossip();
         while (!waiting.isEmpty() && !pausing) {
             if (busy.getAsBoolean()) {
                 pausing = true;
                 loop.schedule(MessageListeners.PAUSE_NANOS, () -> {
                     pausing = false;
-                    sendMore(node);
+                    sendMore();
                 });
                 return;
             }
@@ -130,9 +136,9 @@ final class OutgoingEvents {
                 direct.add(time, message, sent);
             }
             if (byGossip) {
-                gossip(node, message, sent);
+                gossip(message, sent);
             } else {
-                node.metrics().messageSent(message.length()); // gossip counts its own messages
+                memberlist.metrics().messageSent(message.length()); // gossip counts its own messages
             }
         }
     }
@@ -141,12 +147,12 @@ final class OutgoingEvents {
         return gossiped >= GOSSIPED_AT_ONCE || (gossiped > 0 && gossip.depth(Broadcasts.Kind.EVENT) >= MOST_GOSSIPED);
     }
 
-    private void gossip(MemberlistNode node, Bytes message, Consumer<@Nullable String> sent) {
+    private void gossip(Bytes message, Consumer<@Nullable String> sent) {
         gossiped++;
         gossip.add(Broadcasts.Kind.EVENT, message, () -> {
             gossiped--;
             sent.accept(gossip.isDropping() ? DROPPED : null);
-            loop.execute(() -> sendMore(node)); // not now: a packet is being sent
+            loop.execute(this::sendMore); // not now: a packet is being sent
         });
     }
 }

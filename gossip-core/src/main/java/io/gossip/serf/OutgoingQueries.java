@@ -1,6 +1,7 @@
 package io.gossip.serf;
 
-import io.gossip.memberlist.MemberlistNode;
+import io.gossip.memberlist.internal.MemberlistLayer;
+import io.gossip.memberlist.internal.spread.DirectSender;
 import io.gossip.runtime.LogLimiter;
 import io.gossip.runtime.Printable;
 import io.gossip.wire.Address;
@@ -12,7 +13,6 @@ import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -30,28 +30,26 @@ final class OutgoingQueries {
     private final Broadcasts broadcasts;
     private final PendingQueries pending;
     private final LogLimiter limiter;
-    private @Nullable MemberlistNode memberlist;
-    private @Nullable Queries queries;
+    private final MemberlistLayer memberlist;
+    private final Queries queries;
 
     OutgoingQueries(
             SerfConfig config,
             Members members,
             RandomGenerator random,
+            MemberlistLayer memberlist,
+            Queries queries,
             Broadcasts broadcasts,
             PendingQueries pending,
             LogLimiter limiter) {
         this.config = config;
         this.members = members;
         this.random = random;
+        this.memberlist = memberlist;
+        this.queries = queries;
         this.broadcasts = broadcasts;
         this.pending = pending;
         this.limiter = limiter;
-    }
-
-    /** Must be called once, before the node starts. */
-    void attach(MemberlistNode node, Queries incoming) {
-        memberlist = node;
-        queries = incoming;
     }
 
     /**
@@ -77,7 +75,7 @@ final class OutgoingQueries {
             throw new IllegalArgumentException("query '" + query.name() + "' does not fit into a packet");
         }
         boolean isVote = query.name().equals(NameVote.QUERY);
-        if (!isVote && addressed.size() <= Slices.MOST_PACKETS) {
+        if (!isVote && addressed.size() <= DirectSender.SLICE) {
             // Gossip takes several steps. It also reaches members that miss this packet, and the other node in a vote.
             addressed.stream()
                     .map(members::get)
@@ -92,9 +90,9 @@ final class OutgoingQueries {
             done.accept(complete);
         });
         if (isVote) {
-            queries().skip(message);
+            queries.skip(message);
         } else {
-            queries().receive(message);
+            queries.receive(message);
         }
     }
 
@@ -106,7 +104,7 @@ final class OutgoingQueries {
      */
     void ask(Collection<MemberRow> some, Query query, BiConsumer<String, Bytes> listener, Runnable done) {
         QueryMessage message = message(query, QueryMessage.NO_BROADCAST);
-        queries().skip(message);
+        queries.skip(message);
         Bytes encoded = message.encode();
         Set<String> names = new HashSet<>();
         for (MemberRow row : some) {
@@ -117,9 +115,9 @@ final class OutgoingQueries {
     }
 
     private QueryMessage message(Query query, long flags) {
-        Address self = node().localNode().address();
+        Address self = memberlist.localNode().address();
         return new QueryMessage(
-                queries().clock().time(),
+                queries.clock().time(),
                 random.nextInt(Integer.MAX_VALUE),
                 self.ip(),
                 self.port(),
@@ -134,13 +132,14 @@ final class OutgoingQueries {
 
     /** The more members there are, the longer gossip takes (section 8.1). */
     private long defaultNanos() {
-        int digits = String.valueOf(node().aliveCount()).length();
+        int digits = String.valueOf(memberlist.aliveCount()).length();
         return config.memberlist().gossip().interval().toNanos() * TIMEOUT * digits;
     }
 
     private void report(Query query, QueryResult result) {
         if (!query.name().startsWith(Queries.INTERNAL)) {
-            node().metrics()
+            memberlist
+                    .metrics()
                     .queryEnded(
                             result.answers().size(),
                             result.unanswered().size(),
@@ -165,10 +164,10 @@ final class OutgoingQueries {
         String self = config.memberlist().name();
         QueryResponse answer = new QueryResponse(query.time(), query.id(), self, 0, data);
         Bytes response = answer.encode();
-        if (response.length() <= node().longestMessage() && pending.responded(answer)) {
+        if (response.length() <= memberlist.longestMessage() && pending.responded(answer)) {
             return; // it was asked by this node itself, which may not reach itself at the address that it announces
         }
-        String refusal = node().sendBestEffort(Address.of(query.ip(), query.port()), response);
+        String refusal = memberlist.direct().send(Address.of(query.ip(), query.port()), response);
         if (refusal != null) {
             // Most handlers ignore the future of their answer.
             limiter.log(
@@ -196,23 +195,9 @@ final class OutgoingQueries {
 
     /** Sends a message that may get lost. */
     void send(Address to, Bytes message) {
-        String refusal = node().sendBestEffort(to, message);
+        String refusal = memberlist.direct().send(to, message);
         if (refusal != null) {
             log.debug("Cannot send a message to {}: {}", to, refusal);
         }
-    }
-
-    private MemberlistNode node() {
-        if (memberlist == null) {
-            throw new IllegalStateException("the node has not been created yet");
-        }
-        return memberlist;
-    }
-
-    private Queries queries() {
-        if (queries == null) {
-            throw new IllegalStateException("the node has not been created yet");
-        }
-        return queries;
     }
 }

@@ -1,7 +1,7 @@
 package io.gossip.serf;
 
-import io.gossip.memberlist.MemberlistNode;
-import io.gossip.memberlist.internal.spread.Allowance;
+import io.gossip.memberlist.internal.MemberlistLayer;
+import io.gossip.memberlist.internal.spread.DirectSender;
 import io.gossip.runtime.EventLoop;
 import io.gossip.runtime.Timer;
 import io.gossip.wire.Bytes;
@@ -26,14 +26,12 @@ final class OwnNews {
     /** How often a leave is sent. The waits after that are 1, 2, 3 and 4 gossip intervals: two seconds on a local network. */
     private static final int ATTEMPTS = 4;
 
-    /** How many announcements may follow each other without a pause. */
-    private static final int BURST = 4;
-
     private final EventLoop loop;
     private final Members members;
-    private final DirectBroadcasts direct;
+    private final Audience audience;
+    private final MemberlistLayer memberlist;
+    private final DirectSender direct;
     private final long intervalNanos;
-    private final Allowance allowance;
 
     /** The members that were sent the leave intent and have not confirmed it. */
     private final Set<String> unconfirmed = new LinkedHashSet<>();
@@ -46,21 +44,22 @@ final class OwnNews {
     private @Nullable Timer repetition;
     private boolean left;
 
-    OwnNews(SerfConfig config, EventLoop loop, Members members, DirectBroadcasts direct) {
+    OwnNews(SerfConfig config, EventLoop loop, Members members, Audience audience, MemberlistLayer memberlist) {
         this.loop = loop;
         this.members = members;
-        this.direct = direct;
+        this.audience = audience;
+        this.memberlist = memberlist;
+        this.direct = memberlist.direct();
         this.intervalNanos = config.memberlist().gossip().interval().toNanos();
-        this.allowance = new Allowance(loop);
     }
 
     /** Sends this node's announcement, unless that was done before or has happened too often lately. */
-    void announce(MemberlistNode node) {
+    void announce() {
         int others = members.presentOthers();
-        long incarnation = node.localNode().incarnation();
-        if (others > 0 && incarnation != announcedIncarnation && allowance.take(others, BURST)) {
+        long incarnation = memberlist.localNode().incarnation();
+        if (others > 0 && incarnation != announcedIncarnation && direct.payForAnnouncement(others)) {
             announcedIncarnation = incarnation;
-            direct.sendOwnState(direct.readers());
+            sendOwnState(audience.readers());
         }
     }
 
@@ -71,15 +70,15 @@ final class OwnNews {
      *     gossip is no longer needed
      */
     void leave(Bytes intent, Consumer<Boolean> done) {
-        if (!direct.getsConfirmations()) {
+        if (!audience.getsConfirmations()) {
             done.accept(false);
             return;
         }
         farewell = List.of(intent, new Batch(members.selfName(), LEAVE, List.of()).encode());
         onKnown = done;
-        List<MemberRow> receivers = direct.readers();
-        receivers.forEach(row -> unconfirmed.add(row.name));
-        direct.send(receivers, farewell);
+        List<String> receivers = audience.readers();
+        unconfirmed.addAll(receivers);
+        direct.sendTogether(receivers, farewell);
         awaitConfirmations(1);
     }
 
@@ -87,8 +86,8 @@ final class OwnNews {
     void left() {
         if (!farewell.isEmpty()) {
             left = true;
-            direct.sendOwnState(direct.readers().stream()
-                    .filter(row -> !unconfirmed.contains(row.name))
+            sendOwnState(audience.readers().stream()
+                    .filter(name -> !unconfirmed.contains(name))
                     .toList());
         }
     }
@@ -97,18 +96,17 @@ final class OwnNews {
     void joined(MemberRow row) {
         if (!farewell.isEmpty() && members.isPresentOther(row) && row.readsBatches()) {
             unconfirmed.add(row.name);
-            direct.send(List.of(row), farewell);
+            direct.sendTogether(List.of(row.name), farewell);
         }
     }
 
     /** A member has confirmed the leave intent. */
     void confirmed(String name) {
-        MemberRow row = members.get(name);
-        if (!unconfirmed.remove(name) || row == null) {
+        if (!unconfirmed.remove(name) || members.get(name) == null) {
             return;
         }
         if (left) {
-            direct.sendOwnState(List.of(row));
+            sendOwnState(List.of(name));
         } else if (isKnown()) {
             finish();
         }
@@ -119,6 +117,12 @@ final class OwnNews {
         farewell = List.of();
         unconfirmed.clear();
         stopWaiting();
+    }
+
+    private void sendOwnState(List<String> receivers) {
+        if (audience.getsConfirmations()) {
+            direct.sendOwnState(receivers);
+        }
     }
 
     private void stopWaiting() {
@@ -137,9 +141,9 @@ final class OwnNews {
             if (attempts == ATTEMPTS) {
                 finish();
             } else {
-                direct.send(
-                        direct.readers().stream()
-                                .filter(row -> unconfirmed.contains(row.name))
+                direct.sendTogether(
+                        audience.readers().stream()
+                                .filter(unconfirmed::contains)
                                 .toList(),
                         farewell);
                 awaitConfirmations(attempts + 1);
@@ -158,7 +162,7 @@ final class OwnNews {
         Consumer<Boolean> done = onKnown;
         stopWaiting();
         if (done != null) {
-            done.accept(isKnown() && direct.getsConfirmations() && !direct.hasAgents());
+            done.accept(isKnown() && audience.getsConfirmations() && !audience.hasAgents());
         }
     }
 }

@@ -75,12 +75,17 @@ public final class Serf implements AutoCloseable {
             this.outbox = new Outbox(environment.loop(), environment.dispatcher(), this::publish, watchers);
             this.listeners = subscriptions.connect(config, loop, outbox, this::eventFolded, this::messageDropped);
             this.node = new SerfNode(
-                    config, environment, MemberlistNode.NOBODY, metrics, members, outbox, listeners, this::ask);
-            this.watch = node.memberlist().watchProcesses();
-            this.tracker = new AttachmentTracker(
-                    members.selfName(), environment, node.memberlist(), outbox::changed, attached);
-            node.memberlist().pages().serve(tracker);
-            node.passAttachmentsTo(tracker::receive);
+                    config,
+                    environment,
+                    MemberlistNode.NOBODY,
+                    metrics,
+                    members,
+                    outbox,
+                    listeners,
+                    this::ask,
+                    attached);
+            this.watch = node.memberlist().layer().watchProcesses();
+            this.tracker = node.attachments();
             this.inbox = new Inbox(environment.loop(), outbox, done -> {
                 tracker.stop();
                 join.over().complete(null);
@@ -90,6 +95,7 @@ public final class Serf implements AutoCloseable {
 
         void start() {
             node.memberlist()
+                    .layer()
                     .afterFirstAttempts(failures ->
                             outbox.runOncePublished(way -> join.failures().complete(failures)));
             node.start();
@@ -145,7 +151,7 @@ public final class Serf implements AutoCloseable {
         }
 
         private void eventFolded() {
-            node.eventFolded();
+            node.memberlist().eventFolded();
         }
 
         private void messageDropped() {
@@ -321,7 +327,7 @@ public final class Serf implements AutoCloseable {
      * @return 0 is healthy
      */
     public int healthScore() {
-        return engine.node.healthScore();
+        return engine.node.memberlist().healthScore();
     }
 
     /**
@@ -341,7 +347,7 @@ public final class Serf implements AutoCloseable {
      * @return packets, messages and streams since the start, 0 or more
      */
     public long rejectedInputs() {
-        return engine.node.rejectedInputs();
+        return engine.node.memberlist().rejectedInputs();
     }
 
     /**
@@ -350,7 +356,7 @@ public final class Serf implements AutoCloseable {
      * @return why none of the seeds answers; empty if the node is not isolated
      */
     public Optional<String> isolation() {
-        return Optional.ofNullable(engine.node.isolation());
+        return Optional.ofNullable(engine.node.memberlist().isolation());
     }
 
     /**

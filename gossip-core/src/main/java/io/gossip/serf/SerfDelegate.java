@@ -35,12 +35,14 @@ final class SerfDelegate implements NodeDelegate {
     private final Queries queries;
     private final PendingQueries pendingQueries;
     private final Broadcasts broadcasts;
-    private final DirectBroadcasts direct;
+    private final EventSender direct;
     private final IncomingBatches batches;
     private final OwnNews ownNews;
     private final Mergers mergers;
     private final BiConsumer<Address, Bytes> sender;
-    private final Supplier<MemberlistMetrics> metrics;
+    private final VersionMessage.Receiver attachments;
+    private final MemberlistMetrics metrics;
+    private final boolean replays;
 
     /** Whether this run of the node has been in a cluster with others. */
     private boolean hasJoined;
@@ -48,14 +50,12 @@ final class SerfDelegate implements NodeDelegate {
     /** Whether the push/pulls that are joins were started before that. */
     private boolean joining;
 
-    private boolean replays;
-    private VersionMessage.Receiver attachments = message -> {};
-
     /**
      * Creates the delegate of one node.
      *
      * @param meta returns the encoded tags of this node
      * @param sender sends a message to one address
+     * @param replays whether this node gets the events that were sent before it joins
      */
     SerfDelegate(
             Supplier<Bytes> meta,
@@ -66,12 +66,14 @@ final class SerfDelegate implements NodeDelegate {
             Queries queries,
             PendingQueries pendingQueries,
             Broadcasts broadcasts,
-            DirectBroadcasts direct,
+            EventSender direct,
             IncomingBatches batches,
             OwnNews ownNews,
             Mergers mergers,
             BiConsumer<Address, Bytes> sender,
-            Supplier<MemberlistMetrics> metrics) {
+            VersionMessage.Receiver attachments,
+            MemberlistMetrics metrics,
+            boolean replays) {
         this.meta = meta;
         this.clock = clock;
         this.members = members;
@@ -85,16 +87,9 @@ final class SerfDelegate implements NodeDelegate {
         this.ownNews = ownNews;
         this.mergers = mergers;
         this.sender = sender;
+        this.attachments = attachments;
         this.metrics = metrics;
-    }
-
-    /** Lets this node get the events that were sent before it joins. */
-    void replayEvents() {
-        replays = true;
-    }
-
-    void passAttachmentsTo(VersionMessage.Receiver receiver) {
-        attachments = receiver;
+        this.replays = replays;
     }
 
     boolean hasJoined() {
@@ -111,7 +106,7 @@ final class SerfDelegate implements NodeDelegate {
         if (payload.isEmpty()) {
             return;
         }
-        metrics.get().messageReceived(payload.length());
+        metrics.messageReceived(payload.length());
         SerfMessage message = SerfMessage.decode(payload);
         if (message instanceof JoinIntent intent) {
             clock.check(intent.time());
@@ -120,8 +115,7 @@ final class SerfDelegate implements NodeDelegate {
             clock.check(intent.time());
             passOn(Broadcasts.Kind.INTENT, payload, lifecycle.leaveIntent(intent));
         } else if (message instanceof UserEventMessage event) {
-            // Without gossip, the event was relayed, and its author sends it until it is confirmed.
-            if (!direct.isBusy() || direct.needsGossip()) {
+            if (batches.takesSingleEvent()) {
                 passOn(Broadcasts.Kind.EVENT, payload, userEvents.receive(event));
             }
         } else if (message instanceof QueryMessage query) {
@@ -228,7 +222,7 @@ final class SerfDelegate implements NodeDelegate {
         ordered.sort((one, other) -> Long.compareUnsigned(one.time(), other.time()));
         for (PushPullState.Events slot : ordered) {
             for (PushPullState.Event event : slot.events()) {
-                if (direct.isBusy()) {
+                if (batches.isBusy()) {
                     return; // the next push/pull brings the others again
                 }
                 merge(

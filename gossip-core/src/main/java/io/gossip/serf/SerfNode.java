@@ -1,19 +1,24 @@
 package io.gossip.serf;
 
 import io.gossip.coordinate.Coordinate;
+import io.gossip.internal.Capability;
 import io.gossip.internal.Internal;
+import io.gossip.memberlist.CompositeDelegate;
 import io.gossip.memberlist.Environment;
 import io.gossip.memberlist.EventDelegate;
 import io.gossip.memberlist.JoinResult;
 import io.gossip.memberlist.MemberlistMetrics;
 import io.gossip.memberlist.MemberlistNode;
+import io.gossip.memberlist.internal.MemberlistLayer;
 import io.gossip.runtime.ConfigurationException;
 import io.gossip.runtime.EventLoop;
 import io.gossip.runtime.LogLimiter;
 import io.gossip.runtime.NamedList;
 import io.gossip.runtime.Outbox;
 import io.gossip.runtime.Timer;
+import io.gossip.serf.internal.Attachment;
 import io.gossip.snapshot.Snapshot;
+import io.gossip.snapshot.SnapshotFile;
 import io.gossip.wire.Bytes;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -31,8 +36,7 @@ import org.slf4j.LoggerFactory;
 /**
  * The serf layer of one node: connects the classes of this package to memberlist, and starts and stops them.
  *
- * <p>Methods must be called on the event loop, and callbacks run there. Exceptions are {@link #state()}, {@link #healthScore()},
- * {@link #isolation()} and {@link #rejectedInputs()}.
+ * <p>Methods must be called on the event loop, and callbacks run there. Methods that other threads may call say so.
  */
 @Internal
 public final class SerfNode {
@@ -44,12 +48,14 @@ public final class SerfNode {
     private final Members members;
     private final LamportClock clock = new LamportClock();
     private final UserEvents userEvents;
-    private final DirectBroadcasts direct;
+    private final EventSender eventSender;
     private final IncomingBatches batches;
     private final OutgoingEvents outgoingEvents;
     private final Queries queries;
     private final PendingQueries pendingQueries;
     private final OutgoingQueries outgoingQueries;
+    private final KeyQueries keyQueries;
+    private final Mergers mergers;
     private final Views views;
     private final NameVote nameVote;
     private final Broadcasts broadcasts;
@@ -58,6 +64,9 @@ public final class SerfNode {
     private final OwnNews ownNews;
     private final SerfDelegate delegate;
     private final MemberlistNode memberlist;
+    private final CompositeDelegate delegates;
+    private final MemberlistMetrics metrics;
+    private final AttachmentTracker attachments;
     private final LeaveCheck leaveCheck;
     private final CutOffCheck cutOffCheck;
     private final Recorder recorder;
@@ -76,77 +85,87 @@ public final class SerfNode {
      * @param watcher notified of changes in the membership layer, before serf
      * @param listeners of the application
      * @param questions receives the queries that this node should answer, on the event loop
+     * @param attached the attachments of this node's previous run
      */
     SerfNode(
             SerfConfig config,
             Environment environment,
             EventDelegate watcher,
-            MemberlistMetrics metrics,
+            MemberlistMetrics reports,
             Members members,
             Outbox outbox,
             Subscriptions.Run listeners,
-            Consumer<QueryMessage> questions) {
+            Consumer<QueryMessage> questions,
+            Map<Attachment.Kind, Attachment> attached) {
         this.config = config;
         this.listeners = listeners;
         this.loop = environment.loop();
         this.members = members;
         this.tags = Tags.encode(config.tags());
         String name = config.memberlist().name();
+        SnapshotFile file = config.snapshotFile();
+        Snapshot last = file == null ? null : file.snapshot();
         LogLimiter limiter = new LogLimiter(loop);
-        this.broadcasts = new Broadcasts(config);
+        RandomGenerator random = environment.random();
+        int firstBatch = random.nextInt(Integer.MAX_VALUE);
+        Callbacks callbacks = new Callbacks();
+
+        this.memberlist = MemberlistNode.withDispatchedFilters(
+                config.memberlist(), environment, callbacks, watcher, outbox, reports);
+        memberlist.directNewsReach(versions -> versions.has(Capability.BATCHES));
+        MemberlistLayer layer = memberlist.layer();
+        this.metrics = layer.metrics();
+        this.broadcasts = new Broadcasts(config, layer);
+        this.recorder = new Recorder(file, outbox);
+        this.attachments = new AttachmentTracker(name, environment, layer, outbox::changed, attached);
+
+        this.cutOffCheck = new CutOffCheck(config, loop, members, outbox);
+        this.coordinates = new Coordinates(name, members, random, limiter, metrics, cutOffCheck::answered);
         Intents intents = new Intents(
                 loop,
                 config.recentIntentTimeout().toNanos(),
                 config.memberlist().admission().maxMembers());
-        this.cutOffCheck = new CutOffCheck(config, loop, members, outbox);
-        this.coordinates =
-                new Coordinates(name, members, environment.random(), limiter, this::metrics, cutOffCheck::answered);
         this.lifecycle = new MemberLifecycle(
-                loop,
-                config,
-                clock,
-                intents,
-                members,
-                outbox,
-                listeners.members,
-                () -> state == SerfState.ALIVE,
-                this::announceJoin,
-                this::dismiss,
-                cutOffCheck,
-                () -> metrics().memberFlapped());
-        this.recorder = new Recorder(config.snapshotFile(), outbox);
+                loop, config, clock, intents, members, outbox, listeners.members, cutOffCheck, callbacks);
+        Audience audience = new Audience(config, members);
+        this.ownNews = new OwnNews(config, loop, members, audience, layer);
+        this.announcer = new Announcer(loop, config, clock, members, lifecycle, broadcasts, ownNews);
+
         this.userEvents = new UserEvents(config.eventBuffer(), limiter, listeners.events::admits, this::received);
-        RandomGenerator random = environment.random();
-        this.pendingQueries = new PendingQueries(loop, () -> metrics().answerRepeated());
-        this.outgoingQueries = new OutgoingQueries(config, members, random, broadcasts, pendingQueries, limiter);
-        KeyQueries keyQueries = new KeyQueries(
-                config.keys(), config.memberlist().framing()::isProtected, loop, outgoingQueries::answer);
-        this.nameVote = new NameVote(name, loop, members, this::ask, outgoingQueries::answer, this::useName);
-        this.views = new Views(
-                config, loop, members, random, outgoingQueries, this::healthScore, metrics != MemberlistMetrics.NONE);
-        Mergers mergers = new Mergers(loop, members, query -> ask(query, result -> {}), this::memberlist);
-        Consumer<QueryMessage> internal = query -> {
-            mergers.receive(query);
-            keyQueries.receive(query);
-            nameVote.receive(query);
-            views.receive(query);
-        };
+        this.eventSender = new EventSender(
+                config, loop, members, audience, layer, limiter, firstBatch, random, this::sendMoreEvents);
+        this.outgoingEvents = new OutgoingEvents(
+                loop,
+                userEvents,
+                this::eventsMustWait,
+                layer,
+                audience,
+                eventSender,
+                broadcasts,
+                config.maxQueueDepth());
+        this.batches = new IncomingBatches(
+                loop, userEvents, listeners.events::areBusy, members, audience, layer.direct(), broadcasts);
+
         this.queries = new Queries(
                 name,
                 members,
                 config.queryBuffer(),
                 limiter,
-                outgoingQueries::acknowledge,
-                recorder.recording(internal),
+                this::acknowledge,
+                recorder.recording(this::receivedInternal),
                 recorder.recording(query -> received(query, questions)));
-        this.direct = new DirectBroadcasts(
-                config, loop, members, limiter, random, listeners.events::areBusy, this::sendMoreEvents);
-        this.outgoingEvents =
-                new OutgoingEvents(loop, userEvents, this::eventsMustWait, direct, broadcasts, config.maxQueueDepth());
-        this.batches = new IncomingBatches(loop, userEvents, direct, broadcasts);
-        this.ownNews = new OwnNews(config, loop, members, direct);
-        this.announcer = new Announcer(loop, config, clock, members, lifecycle, broadcasts, ownNews);
-        lifecycle.onJoined(ownNews::joined);
+        this.pendingQueries = new PendingQueries(loop, metrics::answerRepeated);
+        this.outgoingQueries =
+                new OutgoingQueries(config, members, random, layer, queries, broadcasts, pendingQueries, limiter);
+        this.keyQueries = new KeyQueries(
+                config.keys(), config.memberlist().framing()::isProtected, loop, outgoingQueries::answer);
+        this.nameVote = new NameVote(name, loop, members, this::ask, outgoingQueries::answer, this::useName);
+        boolean measures = reports != MemberlistMetrics.NONE;
+        this.views = new Views(config, loop, members, random, outgoingQueries, memberlist::healthScore, measures);
+        this.mergers = new Mergers(loop, members, query -> ask(query, result -> {}), layer);
+        this.leaveCheck = new LeaveCheck(loop, clock, members, outgoingQueries::send);
+
+        boolean hasMissedEvents = last != null && !last.members().isEmpty();
         this.delegate = new SerfDelegate(
                 () -> tags,
                 clock,
@@ -156,45 +175,28 @@ public final class SerfNode {
                 queries,
                 pendingQueries,
                 broadcasts,
-                direct,
+                eventSender,
                 batches,
                 ownNews,
                 mergers,
                 outgoingQueries::send,
-                this::metrics);
-        this.memberlist = MemberlistNode.withDispatchedFilters(
-                config.memberlist(),
-                environment,
-                MergeFilter.delegates(config)
-                        .withNode(delegate)
-                        .withEvents(lifecycle)
-                        .withConflict((member, other) -> {
-                            lifecycle.claimed(member);
-                            nameVote.conflict(member, other);
-                        })
-                        .withPing(coordinates),
-                watcher,
-                outbox,
-                metrics);
-        broadcasts.attach(memberlist);
-        direct.attach(memberlist);
-        outgoingQueries.attach(memberlist, queries);
-        this.leaveCheck = new LeaveCheck(loop, clock, members, outgoingQueries::send);
-        lifecycle.onLeaving(leaveCheck::leaves);
-        if (config.replayEvents()) {
-            delegate.replayEvents();
+                attachments::receive,
+                metrics,
+                config.replayEvents() || hasMissedEvents);
+        this.delegates = MergeFilter.delegates(config)
+                .withNode(delegate)
+                .withEvents(lifecycle)
+                .withConflict((member, other) -> {
+                    lifecycle.claimed(member);
+                    nameVote.conflict(member, other);
+                })
+                .withPing(coordinates);
+        if (file != null && last != null) {
+            resume(last);
+            file.measure(
+                    nanos -> report(() -> metrics.snapshotAppended(nanos)),
+                    nanos -> report(() -> metrics.snapshotCompacted(nanos)));
         }
-        if (config.snapshotFile() != null) {
-            resume(config.snapshotFile().snapshot());
-            config.snapshotFile()
-                    .measure(
-                            nanos -> report(() -> metrics().snapshotAppended(nanos)),
-                            nanos -> report(() -> metrics().snapshotCompacted(nanos)));
-        }
-    }
-
-    private MemberlistMetrics metrics() {
-        return memberlist.metrics();
     }
 
     /** Reports a metric of another thread on the event loop. */
@@ -214,11 +216,9 @@ public final class SerfNode {
         queries.resume(last.queryTime());
         last.members().forEach(memberlist::lookFor);
         last.lost()
-                .forEach(lost ->
-                        memberlist.lookForLost(lost, last.lostSince(lost).orElseGet(loop::calendarTime)));
-        if (!last.members().isEmpty()) {
-            delegate.replayEvents(); // those that it has missed
-        }
+                .forEach(lost -> memberlist
+                        .layer()
+                        .lookForLost(lost, last.lostSince(lost).orElseGet(loop::calendarTime)));
     }
 
     /**
@@ -257,7 +257,8 @@ public final class SerfNode {
                 members,
                 outbox,
                 subscriptions.connect(config, environment.loop(), outbox, () -> {}, () -> {}),
-                query -> {});
+                query -> {},
+                Map.of());
         if (config.snapshotFile() != null) {
             outbox.onPublished(() -> environment.loop().execute(node::published));
         }
@@ -342,9 +343,9 @@ public final class SerfNode {
         return outgoingQueries;
     }
 
-    /** Sets the receiver of the messages about attachments. Without one, they are ignored. */
-    void passAttachmentsTo(VersionMessage.Receiver receiver) {
-        delegate.passAttachmentsTo(receiver);
+    /** Follows the attachments of the members, once it is told of the published members. */
+    AttachmentTracker attachments() {
+        return attachments;
     }
 
     /** Compares what the members know. */
@@ -393,31 +394,10 @@ public final class SerfNode {
         return nameVote.lost();
     }
 
-    /** See {@link MemberlistNode#healthScore()}. May be called from any thread. */
-    int healthScore() {
-        return memberlist.healthScore();
-    }
-
-    /** See {@link MemberlistNode#isolation()}. May be called from any thread. */
-    @Nullable
-    String isolation() {
-        return memberlist.isolation();
-    }
-
-    /** See {@link MemberlistNode#rejectedInputs()}. May be called from any thread. */
-    long rejectedInputs() {
-        return memberlist.rejectedInputs();
-    }
-
-    /** See {@link MemberlistNode#eventFolded()}. */
-    void eventFolded() {
-        memberlist.eventFolded();
-    }
-
     /** Must be called each time the members have been published. */
     void published() {
         recorder.published(
-                members, memberlist::lostMembers, memberlist::lostSince, clock.time() - 1, userEvents.past());
+                members, memberlist::lostMembers, memberlist.layer()::lostSince, clock.time() - 1, userEvents.past());
     }
 
     /** Announces this node and starts all periodic tasks. */
@@ -464,9 +444,9 @@ public final class SerfNode {
         tags = encoded;
         try {
             memberlist.updateMeta(config.broadcastTimeout(), done);
-            views.announced(memberlist.metrics());
+            views.announced(metrics);
             if (direct) {
-                ownNews.announce(memberlist);
+                ownNews.announce();
             }
         } catch (ConfigurationException e) {
             tags = before;
@@ -485,7 +465,7 @@ public final class SerfNode {
      * @throws RejectedExecutionException if too many events are waiting to be sent
      */
     public void sendEvent(String name, Bytes payload, boolean coalesce, Consumer<@Nullable String> sent) {
-        outgoingEvents.send(memberlist, name, payload, coalesce, sent);
+        outgoingEvents.send(name, payload, coalesce, sent);
     }
 
     /**
@@ -573,7 +553,7 @@ public final class SerfNode {
         state = SerfState.SHUTDOWN;
         timers.values().forEach(Timer::cancel);
         pendingQueries.close();
-        direct.close();
+        eventSender.close();
         ownNews.close();
         batches.close();
         runAll(awaitLeft);
@@ -584,13 +564,24 @@ public final class SerfNode {
     }
 
     private boolean received(UserEvent event) {
-        metrics().userEventReceived();
+        metrics.userEventReceived();
         return listeners.events.accept(event);
     }
 
     private void received(QueryMessage query, Consumer<QueryMessage> application) {
-        metrics().queryReceived();
+        metrics.queryReceived();
         application.accept(query);
+    }
+
+    private void receivedInternal(QueryMessage query) {
+        mergers.receive(query);
+        keyQueries.receive(query);
+        nameVote.receive(query);
+        views.receive(query);
+    }
+
+    private void acknowledge(QueryMessage query, Bytes ack) {
+        outgoingQueries.acknowledge(query, ack);
     }
 
     private void reap() {
@@ -601,7 +592,7 @@ public final class SerfNode {
     private void checkQueues() {
         int intents = broadcasts.depth(Broadcasts.Kind.INTENT);
         int waitingQueries = broadcasts.depth(Broadcasts.Kind.QUERY);
-        memberlist.metrics().messagesQueued(intents, waitingQueries, broadcasts.depth(Broadcasts.Kind.EVENT));
+        metrics.messagesQueued(intents, waitingQueries, broadcasts.depth(Broadcasts.Kind.EVENT));
         broadcasts.check(members.size());
     }
 
@@ -617,7 +608,7 @@ public final class SerfNode {
     private void announceJoin() {
         if (state == SerfState.ALIVE && nameVote.lost() == null) {
             announcer.announceJoin();
-            ownNews.announce(memberlist);
+            ownNews.announce();
         }
     }
 
@@ -627,11 +618,7 @@ public final class SerfNode {
     }
 
     private void sendMoreEvents() {
-        outgoingEvents.sendMore(memberlist);
-    }
-
-    private void dismiss(String name) {
-        memberlist.dismiss(name);
+        outgoingEvents.sendMore();
     }
 
     private void every(Duration interval, String what, Runnable task) {
@@ -648,5 +635,53 @@ public final class SerfNode {
         List<Runnable> now = new ArrayList<>(tasks);
         tasks.clear();
         now.forEach(Runnable::run);
+    }
+
+    /** Lets memberlist and the rules about members reach the components that are created after them. */
+    private final class Callbacks implements MemberlistLayer.Upper, MemberLifecycle.Owner {
+        @Override
+        public CompositeDelegate delegates() {
+            return delegates;
+        }
+
+        @Override
+        public Bytes page(Bytes fingerprint) {
+            return attachments.get(fingerprint);
+        }
+
+        @Override
+        public boolean keepsPages(String member) {
+            return attachments.isKeptBy(member);
+        }
+
+        @Override
+        public boolean isStaying() {
+            return state == SerfState.ALIVE;
+        }
+
+        @Override
+        public void refuteLeave() {
+            announceJoin();
+        }
+
+        @Override
+        public void joined(MemberRow row) {
+            ownNews.joined(row);
+        }
+
+        @Override
+        public void leaves(MemberRow row) {
+            leaveCheck.leaves(row);
+        }
+
+        @Override
+        public void left(String name) {
+            memberlist.dismiss(name);
+        }
+
+        @Override
+        public void flapped() {
+            metrics.memberFlapped();
+        }
     }
 }

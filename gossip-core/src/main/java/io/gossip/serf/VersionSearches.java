@@ -1,7 +1,7 @@
 package io.gossip.serf;
 
 import io.gossip.internal.Capability;
-import io.gossip.memberlist.MemberlistNode;
+import io.gossip.memberlist.internal.MemberlistLayer;
 import io.gossip.memberlist.internal.content.Pages;
 import io.gossip.runtime.EventLoop;
 import io.gossip.runtime.Timer;
@@ -79,7 +79,7 @@ final class VersionSearches {
     }
 
     private final EventLoop loop;
-    private final MemberlistNode node;
+    private final MemberlistLayer node;
     private final Pages exchange;
     private final RelayTree tree;
     private final Store store;
@@ -89,7 +89,7 @@ final class VersionSearches {
     private int handled;
     private boolean stopped;
 
-    VersionSearches(EventLoop loop, MemberlistNode node, RelayTree tree, Store store) {
+    VersionSearches(EventLoop loop, MemberlistLayer node, RelayTree tree, Store store) {
         this.loop = loop;
         this.node = node;
         this.exchange = node.pages();
@@ -257,7 +257,7 @@ final class VersionSearches {
 
     /** A message that is too long for this node's packets counts as lost. */
     private void send(Member to, VersionMessage message) {
-        node.sendBestEffort(to.address(), message.encode());
+        node.direct().send(to.address(), message.encode());
     }
 
     void stop() {

@@ -107,11 +107,12 @@ public final class Rig {
         packets = new PacketFraming(config.framing(), codec, random);
         streams = new StreamFraming(config.framing(), codec, random);
         ports = new PortMask(config.protocolVersion(), 7946);
+        CompositeDelegate delegate = delegates.apply(application.delegate());
         parts = new NodeParts(
                 config,
                 new Environment(
                         loop, transport, net.resolver(), random, new SplittableRandom(8), new DirectDispatcher()),
-                delegates.apply(application.delegate()),
+                () -> delegate,
                 MemberlistNode.NOBODY,
                 calls != null
                         ? calls

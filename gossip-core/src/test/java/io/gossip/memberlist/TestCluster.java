@@ -72,7 +72,7 @@ public final class TestCluster {
         }
         TestNode node = new TestNode(this, settings.build(), transport, ownAddress, seed * 1000 + started++);
         if (watched) {
-            node.node.watchProcesses();
+            node.node.layer().watchProcesses();
         }
         running.add(node);
         return node;

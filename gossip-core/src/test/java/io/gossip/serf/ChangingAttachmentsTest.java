@@ -34,6 +34,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Nested;
@@ -70,7 +71,7 @@ class ChangingAttachmentsTest {
         assertThat(cluster.time.takeFailures()).isEmpty();
     }
 
-    /** {@code -Dmembers=1000 -Dinstances=4000} gives the supported maximum, and takes many minutes. */
+    /** {@code -Dmembers=1000 -Dinstances=4000} gives the supported maximum. {@code docs/benchmarks.md} has the result. */
     @Test
     void listsStayFreshIfEachInputTakesAMillisecond() {
         form(Integer.getInteger("members", 20), Integer.getInteger("instances", 100));
@@ -331,9 +332,9 @@ class ChangingAttachmentsTest {
             AtomicReference<Bytes> index = new AtomicReference<>(Bytes.EMPTY);
 
             onReleased(() -> {
-                released.pages().want(root, List.of(at(owner)));
-                released.pages().await(root, index::set);
-                released.pages().fetch();
+                released.layer().pages().want(root, List.of(at(owner)));
+                released.layer().pages().await(root, index::set);
+                released.layer().pages().fetch();
             });
 
             cluster.await(PACE, () -> Pages.fingerprintOf(index.get()).equals(root));
@@ -343,23 +344,14 @@ class ChangingAttachmentsTest {
         void anOwnerIsAskedOverStreamsByItsChildrenAlone() {
             form(20, 0);
             AtomicReference<Attachment> current = new AtomicReference<>(Attachment.ofMetadata(ascii("0")));
-            MemberlistNode released =
-                    startReleased(() -> Tags.encode(current.get().asTag()));
             AtomicInteger requests = new AtomicInteger();
-            released.pages().serve(new Pages.Store() {
-                @Override
-                public Bytes get(Bytes fingerprint) {
-                    requests.incrementAndGet();
-                    return fingerprint.equals(current.get().root())
-                            ? current.get().pages().get(fingerprint).bytes()
-                            : Bytes.EMPTY;
-                }
-
-                @Override
-                public boolean isKeptBy(String member) {
-                    return false;
-                }
-            });
+            MemberlistNode released =
+                    startReleased(() -> Tags.encode(current.get().asTag()), fingerprint -> {
+                        requests.incrementAndGet();
+                        return fingerprint.equals(current.get().root())
+                                ? current.get().pages().get(fingerprint).bytes()
+                                : Bytes.EMPTY;
+                    });
             cluster.time.advance(Duration.ofSeconds(5));
             requests.set(0);
 
@@ -460,7 +452,11 @@ class ChangingAttachmentsTest {
     }
 
     private MemberlistNode startReleased(Supplier<Bytes> tags) {
-        MemberlistNode node = cluster.startLikeReleased("released", 250, 1, tags, heardByReleased::add);
+        return startReleased(tags, fingerprint -> Bytes.EMPTY);
+    }
+
+    private MemberlistNode startReleased(Supplier<Bytes> tags, UnaryOperator<Bytes> pages) {
+        MemberlistNode node = cluster.startLikeReleased("released", 250, 1, tags, heardByReleased::add, pages);
         cluster.time.advance(Duration.ofSeconds(2));
         return node;
     }

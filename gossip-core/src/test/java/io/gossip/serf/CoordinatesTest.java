@@ -44,7 +44,7 @@ class CoordinatesTest {
             members,
             new SplittableRandom(1),
             new LogLimiter(new VirtualTime().eventLoop()),
-            () -> metrics,
+            metrics,
             answered::add);
 
     @BeforeEach

@@ -37,7 +37,7 @@ class LeaveCheckTest {
 
     @Test
     void onlyAMemberThatHasJustJoinedIsAskedAfterASecond() {
-        rig.lifecycle.onLeaving(check::leaves);
+        rig.onLeaving = check::leaves;
         rig.join("old");
         rig.time.advance(Duration.ofMinutes(2));
         rig.leaveIntent("old", 4);

@@ -16,7 +16,7 @@ import java.util.Map;
 import java.util.function.Consumer;
 
 /** The rules about members without a network: this node is {@code me}, others are made up. */
-final class LifecycleRig {
+final class LifecycleRig implements MemberLifecycle.Owner {
 
     static final Versions VERSIONS = new Versions(1, 5, 2, 2, 5, 5);
 
@@ -34,6 +34,7 @@ final class LifecycleRig {
     final CutOffCheck cutOffCheck;
     final List<String> onPurpose = new ArrayList<>();
     private final Map<String, Integer> addresses = new HashMap<>();
+    Consumer<MemberRow> onLeaving = row -> {};
     boolean staying = true;
     int refutations;
     int flaps;
@@ -46,19 +47,8 @@ final class LifecycleRig {
         this.config = config;
         this.intents = new Intents(loop, config.recentIntentTimeout().toNanos(), 100);
         this.cutOffCheck = new CutOffCheck(config, loop, members, outbox);
-        this.lifecycle = new MemberLifecycle(
-                loop,
-                config,
-                clock,
-                intents,
-                members,
-                outbox,
-                listeners,
-                () -> staying,
-                () -> refutations++,
-                onPurpose::add,
-                cutOffCheck,
-                () -> flaps++);
+        this.lifecycle =
+                new MemberLifecycle(loop, config, clock, intents, members, outbox, listeners, cutOffCheck, this);
         subscribers.add(event -> {
             MemberEvent happened = (MemberEvent) event;
             events.add(happened.type() + " " + happened.member().name());
@@ -66,6 +56,34 @@ final class LifecycleRig {
         join("me");
         settle();
         events.clear();
+    }
+
+    @Override
+    public boolean isStaying() {
+        return staying;
+    }
+
+    @Override
+    public void refuteLeave() {
+        refutations++;
+    }
+
+    @Override
+    public void joined(MemberRow row) {}
+
+    @Override
+    public void leaves(MemberRow row) {
+        onLeaving.accept(row);
+    }
+
+    @Override
+    public void left(String name) {
+        onPurpose.add(name);
+    }
+
+    @Override
+    public void flapped() {
+        flaps++;
     }
 
     /** Brings what happened to the listeners. */

@@ -8,6 +8,7 @@ import io.gossip.memberlist.CompositeDelegate;
 import io.gossip.memberlist.Environment;
 import io.gossip.memberlist.MemberlistMetrics;
 import io.gossip.memberlist.MemberlistNode;
+import io.gossip.memberlist.internal.MemberlistLayer;
 import io.gossip.runtime.LogLimiter;
 import io.gossip.virtual.VirtualNetwork;
 import io.gossip.virtual.VirtualTransport;
@@ -18,7 +19,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -33,12 +33,12 @@ class SerfDelegateTest {
     private final UserEvents userEvents = new UserEvents(8, limiter, () -> true, event -> true);
     private final Queries queries =
             new Queries("me", rig.members, 8, limiter, (query, message) -> {}, query -> {}, query -> {});
-    private final Broadcasts broadcasts = new Broadcasts(rig.config);
-    private final DirectBroadcasts direct = new DirectBroadcasts(
-            rig.config, rig.loop, rig.members, limiter, new SplittableRandom(1), () -> false, () -> {});
-    private final Mergers mergers = new Mergers(rig.loop, rig.members, query -> {}, () -> {
-        throw new AssertionError();
-    });
+    private final MemberlistLayer memberlist = memberlist();
+    private final Broadcasts broadcasts = new Broadcasts(rig.config, memberlist);
+    private final Audience audience = new Audience(rig.config, rig.members);
+    private final EventSender direct = new EventSender(
+            rig.config, rig.loop, rig.members, audience, memberlist, limiter, 1, new SplittableRandom(1), () -> {});
+    private final Mergers mergers = new Mergers(rig.loop, rig.members, query -> {}, memberlist);
     private final SerfDelegate delegate = new SerfDelegate(
             () -> Tags.encode(Map.of("a", "b")),
             rig.clock,
@@ -49,27 +49,30 @@ class SerfDelegateTest {
             new PendingQueries(rig.loop, () -> {}),
             broadcasts,
             direct,
-            new IncomingBatches(rig.loop, userEvents, direct, broadcasts),
-            new OwnNews(rig.config, rig.loop, rig.members, direct),
+            new IncomingBatches(
+                    rig.loop, userEvents, () -> false, rig.members, audience, memberlist.direct(), broadcasts),
+            new OwnNews(rig.config, rig.loop, rig.members, audience, memberlist),
             mergers,
             (to, message) -> sent.add(to + " " + hex(message)),
-            () -> MemberlistMetrics.NONE);
+            message -> {},
+            MemberlistMetrics.NONE,
+            false);
 
-    @BeforeEach
-    void attachQueues() {
+    private MemberlistLayer memberlist() {
         VirtualTransport transport =
                 new VirtualNetwork(rig.time, new SplittableRandom(1)).bind(rig.loop, "10.0.0.1", 7946);
-        broadcasts.attach(new MemberlistNode(
-                rig.config.memberlist(),
-                new Environment(
-                        rig.loop,
-                        transport,
-                        (host, callback) -> {},
-                        new SplittableRandom(1),
-                        new SplittableRandom(2),
-                        rig.time.dispatcher()),
-                CompositeDelegate.none(),
-                MemberlistMetrics.NONE));
+        return new MemberlistNode(
+                        rig.config.memberlist(),
+                        new Environment(
+                                rig.loop,
+                                transport,
+                                (host, callback) -> {},
+                                new SplittableRandom(1),
+                                new SplittableRandom(2),
+                                rig.time.dispatcher()),
+                        CompositeDelegate.none(),
+                        MemberlistMetrics.NONE)
+                .layer();
     }
 
     @Test
@@ -380,22 +383,9 @@ class SerfDelegateTest {
     @Test
     void queuesThatAreTooLongAreCut() {
         Broadcasts small = new Broadcasts(
-                rig.config.toBuilder().maxQueueDepth(5).queueDepthWarning(3).build());
+                rig.config.toBuilder().maxQueueDepth(5).queueDepthWarning(3).build(), memberlist);
         Broadcasts growing = new Broadcasts(
-                rig.config.toBuilder().maxQueueDepth(1).minQueueDepth(3).build());
-        MemberlistNode memberlist = new MemberlistNode(
-                rig.config.memberlist(),
-                new Environment(
-                        rig.loop,
-                        new VirtualNetwork(rig.time, new SplittableRandom(1)).bind(rig.loop, "10.0.0.1", 7946),
-                        (host, callback) -> {},
-                        new SplittableRandom(1),
-                        new SplittableRandom(2),
-                        rig.time.dispatcher()),
-                CompositeDelegate.none(),
-                MemberlistMetrics.NONE);
-        small.attach(memberlist);
-        growing.attach(memberlist);
+                rig.config.toBuilder().maxQueueDepth(1).minQueueDepth(3).build(), memberlist);
         List<Integer> dropped = new ArrayList<>();
         assertThat(small.isDropping()).isFalse();
         for (int i = 0; i < 20; i++) {

@@ -9,6 +9,8 @@ import io.gossip.memberlist.MemberlistConfig;
 import io.gossip.memberlist.MemberlistMetrics;
 import io.gossip.memberlist.MemberlistNode;
 import io.gossip.memberlist.NodeDelegate;
+import io.gossip.memberlist.internal.MemberlistLayer;
+import io.gossip.runtime.Outbox;
 import io.gossip.virtual.VirtualDispatcher;
 import io.gossip.virtual.VirtualNetwork;
 import io.gossip.virtual.VirtualTime;
@@ -79,14 +81,19 @@ final class VirtualCluster {
     /** A member that announces the versions of a Go agent, so that all events are gossiped. Returns the messages that it receives. */
     List<Bytes> startLikeGo(String name, int number, int seedNumber) {
         List<Bytes> received = new ArrayList<>();
-        startWithoutSerf(name, number, seedNumber, 5, () -> Bytes.EMPTY, received::add);
+        startWithoutSerf(name, number, seedNumber, 5, () -> Bytes.EMPTY, received::add, fingerprint -> Bytes.EMPTY);
         return received;
     }
 
     /** A member that announces the versions of the release, which reads batches but passes no attachments on. */
     MemberlistNode startLikeReleased(
-            String name, int number, int seedNumber, Supplier<Bytes> tags, Consumer<Bytes> received) {
-        return startWithoutSerf(name, number, seedNumber, 13, tags, received);
+            String name,
+            int number,
+            int seedNumber,
+            Supplier<Bytes> tags,
+            Consumer<Bytes> received,
+            UnaryOperator<Bytes> pages) {
+        return startWithoutSerf(name, number, seedNumber, 13, tags, received, pages);
     }
 
     private MemberlistNode startWithoutSerf(
@@ -95,7 +102,8 @@ final class VirtualCluster {
             int seedNumber,
             int highestProtocol,
             Supplier<Bytes> tags,
-            Consumer<Bytes> received) {
+            Consumer<Bytes> received,
+            UnaryOperator<Bytes> pages) {
         NodeDelegate delegate = new NodeDelegate() {
             @Override
             public Bytes meta() {
@@ -112,8 +120,20 @@ final class VirtualCluster {
                 .seeds(List.of("10.0.0." + seedNumber))
                 .build();
         Environment environment = environment(name, "10.0.0." + number);
-        MemberlistNode node = new MemberlistNode(
-                config, environment, CompositeDelegate.none().withNode(delegate), MemberlistMetrics.NONE);
+        MemberlistLayer.Upper upper = new MemberlistLayer.Upper() {
+            @Override
+            public CompositeDelegate delegates() {
+                return CompositeDelegate.none().withNode(delegate);
+            }
+
+            @Override
+            public Bytes page(Bytes fingerprint) {
+                return pages.apply(fingerprint);
+            }
+        };
+        Outbox outbox = new Outbox(environment.loop(), environment.dispatcher(), () -> false);
+        MemberlistNode node = MemberlistNode.withDispatchedFilters(
+                config, environment, upper, MemberlistNode.NOBODY, outbox, MemberlistMetrics.NONE);
         environment.loop().execute(node::start);
         time.runUntilIdle();
         return node;

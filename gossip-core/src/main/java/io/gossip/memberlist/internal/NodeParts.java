@@ -1,16 +1,17 @@
 package io.gossip.memberlist.internal;
 
 import io.gossip.internal.Capability;
+import io.gossip.internal.ProcessWatch;
 import io.gossip.memberlist.AdmissionConfig;
 import io.gossip.memberlist.BroadcastQueue;
-import io.gossip.memberlist.CompositeDelegate;
 import io.gossip.memberlist.Environment;
 import io.gossip.memberlist.EventDelegate;
 import io.gossip.memberlist.MemberlistConfig;
 import io.gossip.memberlist.MemberlistMetrics;
 import io.gossip.memberlist.Node;
+import io.gossip.memberlist.SeedAddress;
 import io.gossip.memberlist.internal.content.ContentServer;
-import io.gossip.memberlist.internal.content.PageExchange;
+import io.gossip.memberlist.internal.content.Pages;
 import io.gossip.memberlist.internal.delegate.Application;
 import io.gossip.memberlist.internal.delegate.DelegateCalls;
 import io.gossip.memberlist.internal.join.Absence;
@@ -39,8 +40,8 @@ import io.gossip.memberlist.internal.receive.StreamServer;
 import io.gossip.memberlist.internal.report.BadInput;
 import io.gossip.memberlist.internal.report.GuardedMetrics;
 import io.gossip.memberlist.internal.report.Warnings;
+import io.gossip.memberlist.internal.spread.DirectSender;
 import io.gossip.memberlist.internal.spread.Gossiper;
-import io.gossip.memberlist.internal.spread.Shortcut;
 import io.gossip.memberlist.internal.swim.Admission;
 import io.gossip.memberlist.internal.swim.Claims;
 import io.gossip.memberlist.internal.swim.Corrections;
@@ -65,18 +66,22 @@ import io.gossip.transport.ConnectionHandler;
 import io.gossip.transport.Transport;
 import io.gossip.wire.Address;
 import io.gossip.wire.MessageCodec;
+import io.gossip.wire.NodeState;
 import io.gossip.wire.PacketFraming;
 import io.gossip.wire.Versions;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** The components of one node, wired to each other and to the transport; {@code MemberlistNode} starts, uses and stops them. */
-public final class NodeParts implements Transport.Handler {
+public final class NodeParts implements Transport.Handler, MemberlistLayer {
 
     public final Address address;
     public final Warnings warnings;
@@ -86,12 +91,13 @@ public final class NodeParts implements Transport.Handler {
     public final OwnMeta ownMeta;
     public final Proofs proofs;
     public final Chains chains;
-    public final PageExchange pages;
+    public final Pages pages;
     public final MemberTable table;
     public final LocalHealth health;
     public final List<BroadcastQueue> queues = new ArrayList<>();
     public final PacketSender sender;
     public final Gossiper gossiper;
+    public final DirectSender direct;
     public final RollCall rollCall;
     public final Hearsay hearsay;
     public final Absence absence;
@@ -123,7 +129,7 @@ public final class NodeParts implements Transport.Handler {
     public NodeParts(
             MemberlistConfig config,
             Environment environment,
-            CompositeDelegate delegate,
+            Upper upper,
             EventDelegate watcher,
             DelegateCalls calls,
             MemberlistMetrics reports) {
@@ -141,7 +147,8 @@ public final class NodeParts implements Transport.Handler {
         this.metrics = new GuardedMetrics(reports, new LogLimiter(loop));
         this.warnings = new Warnings(loop);
         this.badInput = new BadInput(warnings, new LogLimiter(loop), metrics);
-        this.application = new Application(delegate, watcher, this::changed, calls, config, loop, badInput, metrics);
+        this.application =
+                new Application(upper::delegates, watcher, this::changed, calls, config, loop, badInput, metrics);
         this.table = new MemberTable(config.name(), environment.random(), metrics);
         this.health = new LocalHealth(config.probing().awarenessMaxMultiplier(), metrics);
         this.sender = new PacketSender(config.gossip().packetSize(), packets, codec, transport, queues, metrics);
@@ -150,12 +157,12 @@ public final class NodeParts implements Transport.Handler {
         boolean certified = transport.hasCertificate();
         Plausibility plausibility = new Plausibility(config.admission(), table, badInput);
         this.chains = new Chains(config, loop, table, this::streamClient);
-        this.pages = new PageExchange(config, loop, table, this::streamClient, badInput);
+        this.pages = new Pages(config, loop, table, this::streamClient, badInput, upper::keepsPages);
         this.proofs =
                 new Proofs(config, environment.identities(), codec, table, chains, sender, plausibility, warnings);
         this.ownMeta = new OwnMeta(config, address, application, sender, proofs);
         this.pendingAcks = new PendingAcks(environment.nonces());
-        Shortcut shortcut = new Shortcut(config, loop, table, sender, this::keyIsNew);
+        this.direct = new DirectSender(config, loop, table, sender, this::streamClient, proofs, this::keyIsNew);
         LogLimiter seldom = Probe.newLimiter(loop);
         TcpFallback tcp = new TcpFallback(config.probing(), seldom);
         this.rollCall = new RollCall(config, loop, table, pendingAcks, sender, this::streamClient, tcp, this::keyIsNew);
@@ -184,7 +191,7 @@ public final class NodeParts implements Transport.Handler {
                 claims,
                 proofs,
                 health,
-                shortcut,
+                direct,
                 this::mayRefute,
                 warnings,
                 new LogLimiter(loop),
@@ -214,7 +221,7 @@ public final class NodeParts implements Transport.Handler {
                 pendingAcks,
                 helpers,
                 sender,
-                shortcut,
+                direct,
                 streamClient,
                 tcp,
                 seldom,
@@ -287,13 +294,13 @@ public final class NodeParts implements Transport.Handler {
                 sources,
                 streams,
                 antiEntropy,
-                new ContentServer(chains::get, pages::get),
+                new ContentServer(chains::get, upper::page),
                 application,
                 badInput,
                 metrics);
     }
 
-    /** Adds a queue whose messages are sent after those of the queues added earlier. */
+    @Override
     public BroadcastQueue addBroadcastQueue() {
         BroadcastQueue queue = new BroadcastQueue(
                 sender::encode,
@@ -303,6 +310,67 @@ public final class NodeParts implements Transport.Handler {
                 gossiper::newsQueued);
         queues.add(queue);
         return queue;
+    }
+
+    @Override
+    public int longestMessage() {
+        return sender.longestGossip();
+    }
+
+    @Override
+    public DirectSender direct() {
+        return direct;
+    }
+
+    @Override
+    public Pages pages() {
+        return pages;
+    }
+
+    @Override
+    public ProcessWatch watchProcesses() {
+        own.offer(Capability.HELD_STREAMS);
+        return watches;
+    }
+
+    @Override
+    public @Nullable Set<String> certifiedNames(String member) {
+        return proofs.certifiedNames(member);
+    }
+
+    @Override
+    public Node localNode() {
+        return table.self().snapshot();
+    }
+
+    @Override
+    public int aliveCount() {
+        return table.count(NodeState.ALIVE);
+    }
+
+    @Override
+    public void lookForLost(SeedAddress member, Instant since) {
+        rejoiner.lookForLost(member, since);
+    }
+
+    @Override
+    public Map<String, Instant> lostSince() {
+        return rejoiner.lostSince();
+    }
+
+    @Override
+    public void afterFirstAttempts(Consumer<List<String>> listener) {
+        rejoiner.afterFirstAttempts(listener);
+    }
+
+    @Override
+    public MemberlistMetrics metrics() {
+        return metrics;
+    }
+
+    @Override
+    public String warn(String format, Object... arguments) {
+        return warnings.add("", format, arguments);
     }
 
     @Override
@@ -337,7 +405,7 @@ public final class NodeParts implements Transport.Handler {
     }
 
     /** Whether many members may lack the key of this node's packets. */
-    public boolean keyIsNew() {
+    private boolean keyIsNew() {
         return packetKeys != null && packetKeys.areSpreading();
     }
 

@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Fetches content by its fingerprint (protocol reference, section 12.6), so it does not matter who sends it. {@code Chains}
- * and {@link PageExchange} each have their own, so that membership does not wait for pages.
+ * and {@link Pages} each have their own, so that membership does not wait for pages.
  */
 public final class Downloads {
 

@@ -1,7 +1,14 @@
 package io.gossip.memberlist.internal.content;
 
 import io.gossip.internal.ChainedProofs;
+import io.gossip.memberlist.MemberlistConfig;
+import io.gossip.memberlist.internal.link.StreamClient;
+import io.gossip.memberlist.internal.report.BadInput;
+import io.gossip.memberlist.internal.table.MemberEntry;
+import io.gossip.memberlist.internal.table.MemberTable;
+import io.gossip.runtime.EventLoop;
 import io.gossip.wire.Bytes;
+import io.gossip.wire.NodeState;
 import io.gossip.wire.WireException;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
@@ -9,78 +16,39 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Exchanges pages, which are pieces of content that are named by their fingerprint. Only used on the event loop. */
-public interface Pages {
+/** Fetches pages, which are pieces of an attachment, by their fingerprints (serf protocol reference, section 3.13). */
+public final class Pages implements Downloads.User {
 
     /** The longest page in bytes. Pages travel like chains of certificates. */
-    int MAX_BYTES = ChainedProofs.MAX_CHAIN_BYTES;
+    public static final int MAX_BYTES = ChainedProofs.MAX_CHAIN_BYTES;
 
     /** The length of a fingerprint. */
-    int FINGERPRINT_BYTES = 16;
+    public static final int FINGERPRINT_BYTES = 16;
 
-    /** Keeps the pages of a node. */
-    interface Store {
+    private final MemberlistConfig config;
+    private final MemberTable table;
+    private final Downloads downloads;
+    private final BadInput badInput;
+    private final Predicate<String> keepsPages;
 
-        /**
-         * A page that another node asks for.
-         *
-         * @param fingerprint names the page
-         * @return no bytes if it is not here
-         */
-        Bytes get(Bytes fingerprint);
-
-        /**
-         * Whether a member is known to keep the pages of others, and to answer requests for them.
-         *
-         * @param member the member's name
-         * @return false for Go nodes, and for older nodes without an attachment
-         */
-        boolean isKeptBy(String member);
+    /** {@code keepsPages} says whether the member with a name answers requests for the pages of others. */
+    public Pages(
+            MemberlistConfig config,
+            EventLoop loop,
+            MemberTable table,
+            Supplier<StreamClient> streams,
+            BadInput badInput,
+            Predicate<String> keepsPages) {
+        this.keepsPages = keepsPages;
+        this.config = config;
+        this.table = table;
+        this.downloads = new Downloads(config, loop, streams, this);
+        this.badInput = badInput;
     }
-
-    /**
-     * Answers the requests of other nodes from now on.
-     *
-     * @param store has the pages
-     */
-    void serve(Store store);
-
-    /**
-     * Notes that a page is needed. From the next {@link #fetch} on, it is searched for during a limited time.
-     *
-     * @param fingerprint names the page
-     * @param sources the nodes to ask first, in this order, after those of earlier calls; random members follow
-     */
-    void want(Bytes fingerprint, List<InetSocketAddress> sources);
-
-    /**
-     * Waits for a page.
-     *
-     * @param fingerprint names the page
-     * @param then receives the page, or no bytes if it was not found; immediately unless it is wanted. Pages that it wants need no fetch
-     */
-    void await(Bytes fingerprint, Consumer<Bytes> then);
-
-    /** Requests the pages that are wanted, over streams. */
-    void fetch();
-
-    /**
-     * Chooses a member that may have any page.
-     *
-     * @return a random one; null if there is none
-     */
-    @Nullable
-    InetSocketAddress anyMember();
-
-    /**
-     * Counts a malformed page as dropped input, and logs it at a limited rate.
-     *
-     * @param owner the member that refers to it
-     * @param why the problem
-     */
-    void rejected(InetSocketAddress owner, WireException why);
 
     /**
      * The name of some content.
@@ -88,7 +56,7 @@ public interface Pages {
      * @param content a page or a chain of certificates
      * @return the start of its SHA-256
      */
-    static Bytes fingerprintOf(Bytes content) {
+    public static Bytes fingerprintOf(Bytes content) {
         try {
             MessageDigest digest = MessageDigest.getInstance("SHA-256");
             digest.update(content.asBuffer());
@@ -96,5 +64,49 @@ public interface Pages {
         } catch (NoSuchAlgorithmException e) {
             throw new IllegalStateException("every Java platform has SHA-256", e);
         }
+    }
+
+    /** See {@link Downloads#want}. */
+    public void want(Bytes fingerprint, List<InetSocketAddress> sources) {
+        downloads.want(fingerprint, sources);
+    }
+
+    /** See {@link Downloads#await}. Pages that {@code then} wants need no further {@link #fetch}. */
+    public void await(Bytes fingerprint, Consumer<Bytes> then) {
+        downloads.await(fingerprint, then);
+    }
+
+    /** See {@link Downloads#fetch}. */
+    public void fetch() {
+        downloads.fetch();
+    }
+
+    /** Counts a malformed page as dropped input of the member that refers to it. */
+    public void rejected(InetSocketAddress owner, WireException why) {
+        badInput.rejected(owner, why);
+    }
+
+    @Override
+    public @Nullable InetSocketAddress anyMember() {
+        List<MemberEntry> members = table.select(
+                1,
+                entry -> entry.state() == NodeState.ALIVE
+                        && keepsPages.test(entry.name)
+                        && !entry.name.equals(config.name()));
+        return members.isEmpty() ? null : members.get(0).address().socketAddress();
+    }
+
+    /** Callers do not see an instance before its page has arrived. */
+    @Override
+    public boolean isInAHurry() {
+        return true;
+    }
+
+    /** Pages that this node does not wait for are dropped. */
+    @Override
+    public void arrived(Bytes fingerprint, Bytes page) {}
+
+    public void stop() {
+        downloads.stop();
     }
 }

@@ -24,6 +24,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -40,7 +41,7 @@ public final class Application {
     private static final String NODE = "The node delegate";
     private static final String PING = "The ping delegate";
 
-    private final CompositeDelegate delegate;
+    private final Supplier<CompositeDelegate> delegates;
     private final EventDelegate watcher;
     private final DelegateCalls calls;
     private final BadInput badInput;
@@ -58,12 +59,13 @@ public final class Application {
     /**
      * Connects one node with its application.
      *
+     * @param delegates not asked before the node starts
      * @param watcher notified of each change immediately, on the event loop, before the application
      * @param onChange the part of this node that follows each change, after the application
      * @param badInput reports input that the application rejects
      */
     public Application(
-            CompositeDelegate delegate,
+            Supplier<CompositeDelegate> delegates,
             EventDelegate watcher,
             Consumer<Node> onChange,
             DelegateCalls calls,
@@ -71,7 +73,7 @@ public final class Application {
             EventLoop loop,
             BadInput badInput,
             MemberlistMetrics metrics) {
-        this.delegate = delegate;
+        this.delegates = delegates;
         this.watcher = watcher;
         this.onChange = onChange;
         this.calls = calls;
@@ -84,7 +86,7 @@ public final class Application {
     }
 
     public Bytes meta() {
-        return delegate.node().meta();
+        return delegates.get().node().meta();
     }
 
     /** Number of membership changes so far. */
@@ -147,18 +149,18 @@ public final class Application {
                 Question.withoutAnswer(
                         "The conflict delegate",
                         bytesOf(existing) + bytesOf(other),
-                        () -> delegate.conflict().conflict(existing, other)),
+                        () -> delegates.get().conflict().conflict(existing, other)),
                 told -> {});
     }
 
     /** Whether alive messages need the application's approval at all. */
     public boolean filtersAlive() {
-        return delegate.alive() != null;
+        return delegates.get().alive() != null;
     }
 
     /** Passes on the alive messages that the application accepts. */
     public void admit(List<Alive> announcements, Consumer<List<Alive>> then) {
-        AliveDelegate filter = delegate.alive();
+        AliveDelegate filter = delegates.get().alive();
         if (filter == null) {
             then.accept(announcements);
             return;
@@ -192,22 +194,24 @@ public final class Application {
                 NodeState.ALIVE);
     }
 
+    /** A node as another node's state describes it. */
+    public static Node node(PushPullNode node) {
+        return new Node(node.name(), node.address(), node.meta(), node.versions(), node.incarnation(), node.state());
+    }
+
     /** Whether merging with another cluster needs the application's approval. */
     public boolean filtersMerges() {
-        return delegate.merge() != null;
+        return delegates.get().merge() != null;
     }
 
     /** Asks the application whether to merge with another cluster. */
     public void merge(List<PushPullNode> nodes, Consumer<Boolean> then) {
-        MergeDelegate filter = delegate.merge();
+        MergeDelegate filter = delegates.get().merge();
         if (filter == null) {
             then.accept(true);
             return;
         }
-        List<Node> snapshots = nodes.stream()
-                .map(node -> new Node(
-                        node.name(), node.address(), node.meta(), node.versions(), node.incarnation(), node.state()))
-                .toList();
+        List<Node> snapshots = nodes.stream().map(Application::node).toList();
         long bytes = snapshots.stream().mapToLong(Application::bytesOf).sum();
         if (!ask(
                 calls.ofFilters(),
@@ -219,7 +223,7 @@ public final class Application {
 
     /** Delivers a user message. */
     public void deliver(InetSocketAddress source, Bytes payload) {
-        hear(source, "user message", payload, () -> delegate.node().messageReceived(payload, source));
+        hear(source, "user message", payload, () -> delegates.get().node().messageReceived(payload, source));
     }
 
     /**
@@ -228,19 +232,22 @@ public final class Application {
      * @param heldBytes size of the other node's state that stays in memory until the answer
      */
     public void localState(boolean join, long heldBytes, Consumer<Bytes> then) {
-        if (!ask(calls, new Question<>(NODE, heldBytes, () -> delegate.node().localState(join), Bytes.EMPTY), then)) {
+        if (!ask(
+                calls,
+                new Question<>(NODE, heldBytes, () -> delegates.get().node().localState(join), Bytes.EMPTY),
+                then)) {
             then.accept(Bytes.EMPTY);
         }
     }
 
     /** Delivers the application state that the other node added to a push/pull. */
     public void mergeRemoteState(InetSocketAddress source, Bytes state, boolean join) {
-        hear(source, "application state", state, () -> delegate.node().mergeRemoteState(state, join));
+        hear(source, "application state", state, () -> delegates.get().node().mergeRemoteState(state, join));
     }
 
     /** The payload for an ack: the latest available answer, because a ping never waits. */
     public Bytes ackPayload() {
-        PingDelegate ping = delegate.ping();
+        PingDelegate ping = delegates.get().ping();
         if (ping != null && !askedForPayload) {
             askedForPayload = true;
             if (!calls.ask(new Question<>(PING, ping::ackPayload, Bytes.EMPTY), this::ackPayload)) {
@@ -257,7 +264,7 @@ public final class Application {
 
     /** Reports that a member answered a probe directly and in time. */
     public void pingCompleted(Node node, long roundTripNanos, Bytes payload) {
-        PingDelegate ping = delegate.ping();
+        PingDelegate ping = delegates.get().ping();
         if (ping != null) {
             // Asked as a question, which may be dropped: the next measurement follows after a second.
             calls.ask(

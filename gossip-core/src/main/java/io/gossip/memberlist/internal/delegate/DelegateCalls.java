@@ -75,15 +75,15 @@ public interface DelegateCalls {
     /** Calls delegates directly, on the event loop. For delegates that belong to the engine, such as those of serf. */
     final class Inline implements DelegateCalls {
 
-        private final EventDelegate events;
+        private final Supplier<EventDelegate> events;
         private final @Nullable DelegateCalls filters;
 
         public Inline(EventDelegate events) {
-            this(events, null);
+            this(() -> events, null);
         }
 
         /** Takes another way to call the filters, which belong to the application. */
-        public Inline(EventDelegate events, @Nullable DelegateCalls filters) {
+        public Inline(Supplier<EventDelegate> events, @Nullable DelegateCalls filters) {
             this.events = events;
             this.filters = filters;
         }
@@ -101,7 +101,7 @@ public interface DelegateCalls {
 
         @Override
         public void tell(MemberChange change, Runnable folded) {
-            change.tell(events);
+            change.tell(events.get());
         }
 
         @Override

@@ -198,9 +198,7 @@ public final class Reachability implements PendingAcks.Listener, MemberTable.Lis
         IndirectPing question = new IndirectPing(number, self.address(), self.name, true, null, self.name);
         List<MemberEntry> helpers = helpers(QUESTIONS);
         for (int i = 0; i < QUESTIONS && !helpers.isEmpty(); i++) {
-            MemberEntry helper = helpers.get(i % helpers.size());
-            sender.sendAlone(
-                    List.of(question), helper.address().socketAddress(), helper.versions(), PacketSender.NO_LISTENER);
+            sender.sendAlone(question, helpers.get(i % helpers.size()));
         }
     }
 

@@ -124,6 +124,11 @@ public final class PacketSender {
         return true;
     }
 
+    /** Sends a known node one message without updates, unless it does not fit into a packet. */
+    public void sendAlone(Message message, MemberEntry to) {
+        sendAlone(List.of(message), to.address().socketAddress(), to.versions(), NO_LISTENER);
+    }
+
     /**
      * Sends a packet of updates.
      *

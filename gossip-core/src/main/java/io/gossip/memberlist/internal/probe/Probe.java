@@ -11,7 +11,7 @@ import io.gossip.memberlist.internal.link.StreamClient;
 import io.gossip.memberlist.internal.link.StreamClient.Pinged;
 import io.gossip.memberlist.internal.link.TcpFallback;
 import io.gossip.memberlist.internal.report.Warnings;
-import io.gossip.memberlist.internal.spread.Shortcut;
+import io.gossip.memberlist.internal.spread.DirectSender;
 import io.gossip.memberlist.internal.swim.LocalHealth;
 import io.gossip.memberlist.internal.swim.Membership;
 import io.gossip.memberlist.internal.table.MemberEntry;
@@ -91,7 +91,7 @@ public final class Probe implements PendingAcks.Listener, Transport.SendListener
             PendingAcks pendingAcks,
             Helpers helpers,
             PacketSender sender,
-            Shortcut shortcut,
+            DirectSender direct,
             StreamClient streams,
             TcpFallback tcp,
             LogLimiter limiter,
@@ -328,14 +328,14 @@ public final class Probe implements PendingAcks.Listener, Transport.SendListener
         return new Suspect(incarnation, target.name, tools.config().name(), ofRefusal);
     }
 
-    /** An urgent probe takes no shortcut, because all callers of the member may be making one at this moment. */
+    /** An urgent probe sends its result to no member directly, because all callers of the member may be making one at this moment. */
     private void accuse(Suspect accusation) {
         boolean news = target.state() == NodeState.ALIVE
                 && target.incarnation() == incarnation
                 && !(accusation.refused() && target.wasRefused());
         tools.membership().suspect(accusation);
         if (news && !urgent) {
-            tools.shortcut().accused(accusation);
+            tools.direct().accused(accusation);
         }
     }
 

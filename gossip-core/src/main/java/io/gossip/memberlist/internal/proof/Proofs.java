@@ -245,7 +245,7 @@ public final class Proofs {
         return own == null ? Bytes.EMPTY : chains.list(own.fingerprint());
     }
 
-    /** See {@code MemberlistNode.certifiedNames}. */
+    /** The names in a member's certificate, in lower case; null if this node does not verify names. */
     public @Nullable Set<String> certifiedNames(String member) {
         if (!areRequired()) {
             return null;

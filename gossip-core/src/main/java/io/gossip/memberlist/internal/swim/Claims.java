@@ -196,13 +196,11 @@ public final class Claims implements MemberTable.Listener {
      * They announce a lower version of the application's protocol.
      */
     void accuseForOlderMembers(MemberEntry owner, MemberEntry self) {
-        List<Message> suspicion = List.of(new Suspect(owner.incarnation(), owner.name, self.name));
+        Suspect suspicion = new Suspect(owner.incarnation(), owner.name, self.name);
         Predicate<MemberEntry> isOlder = member -> member != owner
                 && member.state() == NodeState.ALIVE
                 && member.versions().delegateMax() < self.versions().delegateMax();
-        for (MemberEntry member : table.select(config.gossip().nodes(), isOlder)) {
-            sender.sendAlone(suspicion, member.address().socketAddress(), member.versions(), PacketSender.NO_LISTENER);
-        }
+        table.select(config.gossip().nodes(), isOlder).forEach(member -> sender.sendAlone(suspicion, member));
     }
 
     /** Sends a message to the node of an announcement. */

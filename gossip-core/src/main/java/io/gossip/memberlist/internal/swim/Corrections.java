@@ -135,7 +135,7 @@ public final class Corrections {
         if (known.getAddress().equals(source.getAddress())) {
             told = true;
             Alive refutation = proofs.forGossip(accused.announcement());
-            sender.sendAlone(List.of(refutation), known, member.versions(), PacketSender.NO_LISTENER);
+            sender.sendAlone(refutation, member);
         }
     }
 }

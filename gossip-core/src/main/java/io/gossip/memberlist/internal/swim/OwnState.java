@@ -7,7 +7,7 @@ import io.gossip.memberlist.MemberlistConfig;
 import io.gossip.memberlist.MemberlistMetrics;
 import io.gossip.memberlist.internal.proof.Proofs;
 import io.gossip.memberlist.internal.report.Warnings;
-import io.gossip.memberlist.internal.spread.Shortcut;
+import io.gossip.memberlist.internal.spread.DirectSender;
 import io.gossip.memberlist.internal.swim.Membership.Origin;
 import io.gossip.memberlist.internal.table.MemberEntry;
 import io.gossip.memberlist.internal.table.MemberTable;
@@ -45,7 +45,7 @@ public final class OwnState {
     private final Claims claims;
     private final Proofs proofs;
     private final LocalHealth health;
-    private final Shortcut shortcut;
+    private final DirectSender direct;
     private final BooleanSupplier mayRefute;
     private final Warnings warnings;
     private final LogLimiter limiter;
@@ -76,7 +76,7 @@ public final class OwnState {
             Claims claims,
             Proofs proofs,
             LocalHealth health,
-            Shortcut shortcut,
+            DirectSender direct,
             BooleanSupplier mayRefute,
             Warnings warnings,
             LogLimiter limiter,
@@ -89,7 +89,7 @@ public final class OwnState {
         this.claims = claims;
         this.proofs = proofs;
         this.health = health;
-        this.shortcut = shortcut;
+        this.direct = direct;
         this.mayRefute = mayRefute;
         this.warnings = warnings;
         this.limiter = limiter;
@@ -280,6 +280,6 @@ public final class OwnState {
         health.adjust(1);
         log.debug("Refuting an accusation at incarnation {}", accused);
         membership.reannounceSelf(++incarnation);
-        proofs.forAllAtOnce(table.self().announcement()).ifPresent(shortcut::refuted);
+        direct.refuted();
     }
 }

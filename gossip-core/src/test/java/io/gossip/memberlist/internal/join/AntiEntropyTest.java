@@ -184,7 +184,7 @@ class AntiEntropyTest {
             return true;
         };
         Application application = new Application(
-                rig.application.delegate().withMerge(slow),
+                () -> rig.application.delegate().withMerge(slow),
                 MemberlistNode.NOBODY,
                 node -> {},
                 new DelegateCalls.Inline(rig.application.delegate().events()),

@@ -172,7 +172,7 @@ class EndOfAccessTest {
         cluster.watched = true;
         TestNode member = cluster.start();
         TestNode caller = join(expiringIn(MINUTE), member);
-        ProcessWatch watch = caller.node.watchProcesses();
+        ProcessWatch watch = caller.node.layer().watchProcesses();
         caller.run(() -> watch.keep(member.name));
         cluster.advance(Duration.ofSeconds(5));
         assertThat(watch.isOpen(member.name)).isTrue();

@@ -135,7 +135,7 @@ class ManyCallersTest {
                 config,
                 new Environment(
                         transport.eventLoop(), transport, net.resolver(), random, random, new DirectDispatcher()),
-                application.delegate(),
+                application::delegate,
                 MemberlistNode.NOBODY,
                 new DelegateCalls.Inline(application.delegate().events()),
                 MemberlistMetrics.NONE);

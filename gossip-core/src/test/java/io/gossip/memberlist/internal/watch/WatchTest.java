@@ -59,7 +59,7 @@ class WatchTest {
     private final TestNode member = nodes.get(1);
     private final InetSocketAddress here = caller.transport.localAddress();
     private final InetSocketAddress there = member.transport.localAddress();
-    private final ProcessWatch watch = caller.node.watchProcesses();
+    private final ProcessWatch watch = caller.node.layer().watchProcesses();
 
     @Nested
     class DeadProcess {
@@ -257,7 +257,7 @@ class WatchTest {
             open();
             cluster.advance(ofMinutes(1));
             assertThat(watch.isOpen("n3")).isFalse();
-            assertThat(member.node.watchProcesses().isOpen("n1")).isFalse();
+            assertThat(member.node.layer().watchProcesses().isOpen("n1")).isFalse();
             assertThat(member.node.inspect().streams()).isZero();
         }
 
@@ -540,7 +540,7 @@ class WatchTest {
                                 .pushPullInterval(Duration.ZERO),
                         "10.8.0.1")
                 .start();
-        final ProcessWatch watch = node.node.watchProcesses();
+        final ProcessWatch watch = node.node.layer().watchProcesses();
         int requests;
 
         Quiet(BiConsumer<Connection, ByteBuffer> onRequest) {

@@ -1,7 +1,7 @@
 package io.gossip.serf;
 
-import io.gossip.internal.Capability;
-import io.gossip.memberlist.MemberlistNode;
+import io.gossip.memberlist.internal.MemberlistLayer;
+import io.gossip.memberlist.internal.spread.DirectSender;
 import io.gossip.runtime.EventLoop;
 import io.gossip.runtime.LogLimiter;
 import io.gossip.runtime.Timer;
@@ -12,11 +12,9 @@ import java.util.Deque;
 import java.util.HashSet;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
@@ -31,10 +29,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Members that read no {@link Batch}, such as Go's agents, get each event in a packet of its own and confirm nothing.
  */
-final class DirectBroadcasts {
-
-    /** In larger clusters, gossip shares the work for events among the nodes. */
-    private static final int MOST_MEMBERS = 2_048;
+final class EventSender {
 
     /** How long messages are kept for members that have just joined, and that this node had not heard of. */
     private static final int INTERVALS_FOR_NEWCOMERS = 10;
@@ -53,19 +48,15 @@ final class DirectBroadcasts {
      */
     private final long longestLead;
 
-    private final BooleanSupplier busy;
     private final Runnable onRoom;
     private final int overhead;
     private final CatchUp catchUp;
-    private final Slices slices;
-
-    /** The other members that read no batches. */
-    private final Set<MemberRow> agents;
+    private final Audience audience;
+    private final MemberlistLayer memberlist;
 
     private final Map<Long, Delivery> inFlight = new LinkedHashMap<>();
     private final Deque<Delivery> recent = new ArrayDeque<>();
     private Set<String> known = Set.of();
-    private @Nullable MemberlistNode memberlist;
     private @Nullable Delivery next;
     private int nextLength;
     private @Nullable Timer check;
@@ -76,58 +67,31 @@ final class DirectBroadcasts {
     /**
      * Creates the sender of one node.
      *
-     * @param random chooses the first number, so that receipts for an earlier run of this node are ignored, and members that forward events
-     * @param busy whether this node's listeners have enough to do
+     * @param firstNumber random, so that receipts for an earlier run of this node are ignored
+     * @param random chooses the members that forward events
      * @param onRoom called when further messages can be sent
      */
-    DirectBroadcasts(
+    EventSender(
             SerfConfig config,
             EventLoop loop,
             Members members,
+            Audience audience,
+            MemberlistLayer memberlist,
             LogLimiter limiter,
+            int firstNumber,
             RandomGenerator random,
-            BooleanSupplier busy,
             Runnable onRoom) {
         this.selfName = config.memberlist().name();
         this.loop = loop;
         this.members = members;
         this.intervalNanos = config.memberlist().gossip().interval().toNanos();
         this.longestLead = (long) config.eventBuffer() * UserEvents.LONGER / 4;
-        this.agents = members.select(row -> members.isPresentOther(row) && !row.readsBatches(), new LinkedHashSet<>());
-        this.slices = new Slices(loop);
-        this.busy = busy;
+        this.audience = audience;
+        this.memberlist = memberlist;
         this.onRoom = onRoom;
         this.overhead = Batch.overhead(selfName);
-        this.lastNumber = random.nextInt(Integer.MAX_VALUE);
-        this.catchUp = new CatchUp(config, loop, members, limiter, random, this::node, () -> ++lastNumber);
-    }
-
-    /** Must be called once, before the node starts. */
-    void attach(MemberlistNode node) {
-        memberlist = node;
-        node.directNewsReach(versions -> versions.has(Capability.BATCHES));
-    }
-
-    /** Whether some members confirm nothing, so that events need gossip. */
-    boolean needsGossip() {
-        return !isDirect() || hasAgents();
-    }
-
-    /** Whether some members read no batches. */
-    boolean hasAgents() {
-        return !agents.isEmpty();
-    }
-
-    /** Whether events go straight to the members. */
-    boolean isDirect() {
-        return getsConfirmations() && members.presentOthers() <= MOST_MEMBERS;
-    }
-
-    /** Whether members can send confirmations to this node. */
-    boolean getsConfirmations() {
-        MemberRow self = members.get(selfName);
-        boolean secret = self != null && self.secret; // confirmations would go to the node that has the name
-        return intervalNanos > 0 && !secret;
+        this.lastNumber = firstNumber;
+        this.catchUp = new CatchUp(config, loop, members, limiter, random, memberlist.direct(), () -> ++lastNumber);
     }
 
     /** Whether an event with this Lamport time can be sent now. */
@@ -135,7 +99,7 @@ final class DirectBroadcasts {
         if (!inFlight.isEmpty() && time - inFlight.values().iterator().next().time >= longestLead) {
             return false;
         }
-        return inFlight.size() < Math.max(1, Slices.MOST_PACKETS / Math.max(1, members.size()))
+        return inFlight.size() < Math.max(1, DirectSender.SLICE / Math.max(1, members.size()))
                 && longOnes < MOST_LONG
                 && catchUp.hasRoom();
     }
@@ -147,8 +111,8 @@ final class DirectBroadcasts {
      * @param finished receives null when all live members that read batches have it; or why one does not have it
      */
     void add(long time, Bytes message, Consumer<@Nullable String> finished) {
-        slices.send(List.copyOf(agents), agent -> send(agent, message));
-        int room = node().longestMessage() - overhead;
+        memberlist.direct().sendToEach(audience.agents(), message);
+        int room = memberlist.longestMessage() - overhead;
         int length = Batch.length(message);
         if (length > room) {
             sendOverStreams(time, message, finished);
@@ -189,23 +153,6 @@ final class DirectBroadcasts {
         recent.add(sent);
     }
 
-    /** Whether this node's listeners have enough to do, so that it should take no user event that comes again. */
-    boolean isBusy() {
-        return busy.getAsBoolean();
-    }
-
-    /**
-     * Confirms a batch of another member, after its events have been handled.
-     *
-     * @param oldest see {@link UserEvents#keptSince}
-     */
-    void confirm(Batch batch, long oldest) {
-        MemberRow author = members.get(batch.from());
-        if (author != null) {
-            send(author, new BatchReceipt(selfName, batch.number(), oldest).encode());
-        }
-    }
-
     /** Handles the confirmation by another member. */
     void confirmed(BatchReceipt receipt) {
         if (closed) {
@@ -229,7 +176,6 @@ final class DirectBroadcasts {
 
     void close() {
         closed = true;
-        slices.close();
         if (check != null) {
             check.cancel();
         }
@@ -244,17 +190,16 @@ final class DirectBroadcasts {
         nextLength = 0;
         remember(sent);
         long number = ++lastNumber;
-        List<MemberRow> receivers = new ArrayList<>();
+        List<String> receivers = new ArrayList<>();
         for (String name : known) {
-            MemberRow row = members.get(name);
-            if (row == null || row.isGone()) {
+            if (!members.isPresent(name)) {
                 continue;
             }
             if (catchUp.isBehind(name)) {
                 catchUp.add(name, sent);
             } else {
                 sent.unconfirmed.add(name);
-                receivers.add(row);
+                receivers.add(name);
             }
         }
         if (receivers.isEmpty()) {
@@ -263,24 +208,7 @@ final class DirectBroadcasts {
             inFlight.put(number, sent);
         }
         checkLater();
-        Bytes packet = new Batch(selfName, number, sent.messages).encode();
-        slices.send(receivers, receiver -> send(receiver, packet));
-    }
-
-    /** Sends members one packet with several messages. */
-    void send(List<MemberRow> receivers, List<Bytes> messages) {
-        slices.send(receivers, receiver -> node().sendTogether(receiver.name, messages));
-    }
-
-    /** Sends members what this node gossips about itself. */
-    void sendOwnState(List<MemberRow> receivers) {
-        if (getsConfirmations()) {
-            slices.send(receivers, receiver -> node().sendOwnState(receiver.name));
-        }
-    }
-
-    private void send(MemberRow receiver, Bytes message) {
-        node().sendBestEffort(receiver.node().address(), message);
+        memberlist.direct().sendToEach(receivers, new Batch(selfName, number, sent.messages).encode());
     }
 
     private void checkLater() {
@@ -319,23 +247,9 @@ final class DirectBroadcasts {
         onRoom.run();
     }
 
-    /** The other members that read batches. */
-    List<MemberRow> readers() {
-        return members.rows().stream()
-                .filter(row -> members.isPresentOther(row) && row.readsBatches())
-                .toList();
-    }
-
     private Set<String> namesOfReaders() {
         Set<String> names = new HashSet<>();
-        readers().forEach(row -> names.add(row.name));
+        names.addAll(audience.readers());
         return names;
-    }
-
-    private MemberlistNode node() {
-        if (memberlist == null) {
-            throw new IllegalStateException("the node has not been created yet");
-        }
-        return memberlist;
     }
 }

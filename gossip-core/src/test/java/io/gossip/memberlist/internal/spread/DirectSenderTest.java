@@ -18,7 +18,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** Gossip is switched off, so the members hear only what is sent straight to them. */
-class ShortcutTest {
+class DirectSenderTest {
 
     private Rig rig = new Rig(settings -> settings.gossipInterval(Duration.ZERO));
 
@@ -35,7 +35,7 @@ class ShortcutTest {
     }
 
     @Test
-    void aProbeAfterAFailedCallTakesNoShortcut() {
+    void whatAProbeAfterAFailedCallFindsIsOnlyGossiped() {
         List<Peer> peers = peers(20);
         probe("b", true);
         assertThat(rig.state("b")).isEqualTo(NodeState.SUSPECT);
@@ -63,7 +63,7 @@ class ShortcutTest {
     @Test
     void aRefutationReachesEveryLiveMemberEvenAfterManySuspicions() {
         List<Peer> peers = peers(20);
-        peers.subList(0, 10).forEach(peer -> rig.probeTools.shortcut().accused(suspect(peer.name, 1, "a")));
+        peers.subList(0, 10).forEach(peer -> rig.probeTools.direct().accused(suspect(peer.name, 1, "a")));
         rig.intake.suspect(suspect("a", 1, "b"));
         rig.advanceMillis(1);
         assertThat(peers.subList(10, 20)).allSatisfy(peer -> {
@@ -90,7 +90,15 @@ class ShortcutTest {
     @Test
     void sendsNothingWithAKeyThatMembersMayLack() {
         List<Peer> peers = peers(20);
-        new Shortcut(rig.config, rig.loop, rig.table, rig.sender, () -> true).accused(suspect("b", 1, "a"));
+        new DirectSender(
+                        rig.config,
+                        rig.loop,
+                        rig.table,
+                        rig.sender,
+                        () -> rig.streamClient,
+                        rig.parts.proofs,
+                        () -> true)
+                .accused(suspect("b", 1, "a"));
         rig.advanceMillis(1);
         assertThat(peers).allMatch(peer -> peer.heard.isEmpty());
     }

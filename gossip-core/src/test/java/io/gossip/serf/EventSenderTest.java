@@ -5,14 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.gossip.memberlist.MemberlistConfig;
-import io.gossip.runtime.LogLimiter;
 import io.gossip.wire.Bytes;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
@@ -26,7 +24,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** User events from their author straight to all members, in a cluster of whole nodes. */
 @Tag("slow")
-class DirectBroadcastsTest {
+class EventSenderTest {
 
     private static final int BURST = 4_000;
 
@@ -339,19 +337,12 @@ class DirectBroadcastsTest {
     @Test
     void replacesGossipOnlyIfAllMembersReadBatches() {
         LifecycleRig rig = new LifecycleRig();
-        DirectBroadcasts direct = new DirectBroadcasts(
-                rig.config,
-                rig.loop,
-                rig.members,
-                new LogLimiter(rig.loop),
-                new SplittableRandom(1),
-                () -> false,
-                () -> {});
-        assertThat(direct.needsGossip()).isFalse();
+        Audience audience = new Audience(rig.config, rig.members);
+        assertThat(audience.needsGossip()).isFalse();
         rig.join("go"); // announces Go's versions
-        assertThat(direct.needsGossip()).isTrue();
+        assertThat(audience.needsGossip()).isTrue();
         rig.gone("go");
-        assertThat(direct.needsGossip()).isFalse();
+        assertThat(audience.needsGossip()).isFalse();
     }
 
     private void start(int size) {
