@@ -1,9 +1,4 @@
-/**
- * Builds and runs a node.
- *
- * <p>Start at {@link io.gossip.Gossip#builder()}. Only this package and its helpers below {@code io.gossip.internal}
- * connect a node to real sockets, clocks and random sources.
- */
+/** Builds and runs a node, with real sockets, clocks and random sources. Start at {@link io.gossip.Gossip#builder()}. */
 @NullMarked
 package io.gossip;
 

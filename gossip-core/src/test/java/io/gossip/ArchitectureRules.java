@@ -1,6 +1,8 @@
 package io.gossip;
 
 import static com.tngtech.archunit.base.DescribedPredicate.describe;
+import static com.tngtech.archunit.base.DescribedPredicate.not;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.belongToAnyOf;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
@@ -20,7 +22,18 @@ import com.tngtech.archunit.lang.ArchCondition;
 import com.tngtech.archunit.lang.ArchRule;
 import com.tngtech.archunit.lang.ConditionEvents;
 import com.tngtech.archunit.lang.SimpleConditionEvent;
+import com.tngtech.archunit.library.dependencies.SliceAssignment;
+import com.tngtech.archunit.library.dependencies.SliceIdentifier;
 import io.gossip.internal.address.AdvertiseAddress;
+import io.gossip.memberlist.BroadcastQueue;
+import io.gossip.memberlist.MemberlistNode;
+import io.gossip.memberlist.internal.MemberlistLayer;
+import io.gossip.memberlist.internal.content.Pages;
+import io.gossip.memberlist.internal.spread.DirectSender;
+import io.gossip.memberlist.internal.swim.Membership;
+import io.gossip.memberlist.internal.table.MemberEntry;
+import io.gossip.memberlist.internal.table.MemberTable;
+import io.gossip.wire.Message;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -48,9 +61,31 @@ final class ArchitectureRules {
             "io.gossip.virtual",
             "io.gossip.keyring",
             "io.gossip.memberlist",
+            "io.gossip.memberlist.internal.report",
+            "io.gossip.memberlist.internal.table",
+            "io.gossip.memberlist.internal.delegate",
+            "io.gossip.memberlist.internal.link",
+            "io.gossip.memberlist.internal.content",
+            "io.gossip.memberlist.internal.proof",
+            "io.gossip.memberlist.internal.spread",
+            "io.gossip.memberlist.internal.swim",
+            "io.gossip.memberlist.internal.join",
+            "io.gossip.memberlist.internal.probe",
+            "io.gossip.memberlist.internal.watch",
+            "io.gossip.memberlist.internal.receive",
+            "io.gossip.memberlist.internal",
+            "io.gossip.memberlist.wiring",
             "io.gossip.coordinate",
             "io.gossip.snapshot",
             "io.gossip.serf",
+            "io.gossip.serf.internal",
+            "io.gossip.serf.internal.message",
+            "io.gossip.serf.internal.listener",
+            "io.gossip.serf.internal.member",
+            "io.gossip.serf.internal.event",
+            "io.gossip.serf.internal.query",
+            "io.gossip.serf.internal.attachment",
+            "io.gossip.serf.wiring",
             "io.gossip.discovery",
             "io.gossip.micrometer",
             "io.gossip.internal.address",
@@ -58,6 +93,22 @@ final class ArchitectureRules {
             "io.gossip.internal.local",
             "io.gossip.internal.preload",
             "io.gossip");
+
+    /**
+     * Classes that create and run a node. They stand beside the API, whose other types the internal packages import, but count as a package
+     * named {@code wiring} above those.
+     */
+    private static final Set<String> WIRING = Set.of(
+            "Memberlist",
+            "MemberlistNode",
+            "UserBroadcasts",
+            "DirectedBroadcasts",
+            "StateQuery",
+            "Serf",
+            "SerfNode",
+            "SerfDelegate",
+            "ClusterKeys",
+            "ReceivedQuery");
 
     private static final String ROOT = "io.gossip";
 
@@ -104,7 +155,7 @@ final class ArchitectureRules {
     /** Every package belongs to a layer, so that no code escapes the rules below. */
     static ArchRule everyPackageBelongsToALayer() {
         return classes()
-                .should(satisfy("belong to a layer", type -> LAYERS.stream().anyMatch(layer -> belongsTo(layer, type))))
+                .should(satisfy("belong to a layer", type -> layerOf(type) >= 0))
                 .allowEmptyShould(true);
     }
 
@@ -114,7 +165,50 @@ final class ArchitectureRules {
     }
 
     static ArchRule packagesHaveNoCycles() {
-        return slices().matching("io.gossip.(**)").should().beFreeOfCycles().allowEmptyShould(true);
+        SliceAssignment byPackage = new SliceAssignment() {
+            @Override
+            public SliceIdentifier getIdentifierOf(JavaClass type) {
+                return layerOf(type) < 0 ? SliceIdentifier.ignore() : SliceIdentifier.of(packageOf(type));
+            }
+
+            @Override
+            public String getDescription() {
+                return "packages";
+            }
+        };
+        return slices().assignedFrom(byPackage).should().beFreeOfCycles().allowEmptyShould(true);
+    }
+
+    /** The table only passes these changes on, because it counts and indexes its entries. */
+    static ArchRule onlyMembershipChangesAnEntry() {
+        return classes()
+                .that(not(belongToAnyOf(Membership.class, MemberTable.class, MemberEntry.class)))
+                .should(notReach("a method that changes an entry", ArchitectureRules::changesAnEntry))
+                .allowEmptyShould(true);
+    }
+
+    static ArchRule onlyDirectSenderSendsUserMessagesWithoutGossip() {
+        return classes()
+                .that(not(belongToAnyOf(DirectSender.class, BroadcastQueue.class)))
+                .and()
+                .resideOutsideOfPackage("io.gossip.wire")
+                .should(notReach(
+                        "the constructor of a user message",
+                        access -> access.getTargetOwner().isEquivalentTo(Message.User.class)
+                                && access.getName().equals("<init>")))
+                .allowEmptyShould(true);
+    }
+
+    /** The interface hands out the two other classes. */
+    static ArchRule serfReachesMemberlistThroughOneInterface() {
+        return noClasses()
+                .that()
+                .resideInAPackage("io.gossip.serf.internal..")
+                .should()
+                .dependOnClassesThat(resideInAnyPackage("io.gossip.memberlist.internal..")
+                        .or(belongToAnyOf(MemberlistNode.class))
+                        .and(not(belongToAnyOf(MemberlistLayer.class, DirectSender.class, Pages.class))))
+                .allowEmptyShould(true);
     }
 
     /** Production code does not depend on the virtual environment, which only tests and the simulator use. */
@@ -257,15 +351,25 @@ final class ArchitectureRules {
                 .resideOutsideOfPackage("..netty..")
                 .and(describe(
                         "are not the runtime's Netty adapters",
-                        type -> !(belongsTo("io.gossip.runtime", type)
+                        type -> !(type.getPackageName().startsWith("io.gossip.runtime")
                                 && type.getSimpleName().startsWith("Netty"))))
                 .should(nameNoNettyInPublicSignatures())
                 .allowEmptyShould(true);
     }
 
-    private static boolean belongsTo(String layer, JavaClass type) {
-        String name = type.getPackageName();
-        return name.equals(layer) || (!layer.equals(ROOT) && name.startsWith(layer + "."));
+    private static String packageOf(JavaClass type) {
+        String topLevel =
+                type.getName().substring(type.getName().lastIndexOf('.') + 1).split("\\$", 2)[0];
+        return type.getPackageName() + (WIRING.contains(topLevel) ? ".wiring" : "");
+    }
+
+    private static boolean changesAnEntry(JavaAccess<?> access) {
+        if (access.getTargetOwner().isEquivalentTo(MemberTable.class)) {
+            return Set.of("add", "changeState", "changeAddress").contains(access.getName());
+        }
+        return access.getTargetOwner().isEquivalentTo(MemberEntry.class)
+                && access instanceof JavaCodeUnitAccess<?> call
+                && call.getTarget().getRawReturnType().isEquivalentTo(void.class);
     }
 
     private static DescribedPredicate<JavaClass> resideOutsideTheRoot() {
@@ -356,14 +460,13 @@ final class ArchitectureRules {
         };
     }
 
-    /** The number of the layer, or -1 for a class outside this project. */
+    /** The number of the layer with the longest name that fits, or -1 for a class outside this project. */
     private static int layerOf(JavaClass type) {
-        for (int layer = LAYERS.size() - 1; layer >= 0; layer--) {
-            if (belongsTo(LAYERS.get(layer), type)) {
-                return layer;
-            }
+        String name = packageOf(type);
+        while (!LAYERS.contains(name) && name.contains(".")) {
+            name = name.substring(0, name.lastIndexOf('.'));
         }
-        return -1;
+        return name.equals(ROOT) && !type.getPackageName().equals(ROOT) ? -1 : LAYERS.indexOf(name);
     }
 
     /** Looks at calls, field accesses and method references alike. */

@@ -16,8 +16,9 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Each architecture rule detects a deliberate violation, which shows that the rule works. */
 class ArchitectureRulesBiteTest {
 
-    private static final JavaClasses SINS =
-            new ClassFileImporter().importPackages("io.gossip.wire.fixture", "io.gossip.memberlist.fixture");
+    private static final JavaClasses SINS = new ClassFileImporter()
+            .importPackages(
+                    "io.gossip.wire.fixture", "io.gossip.memberlist.fixture", "io.gossip.serf.internal.fixture");
 
     @ParameterizedTest
     @MethodSource("sins")
@@ -29,6 +30,11 @@ class ArchitectureRulesBiteTest {
         return Stream.of(
                 violation(ArchitectureRules.layersImportOnlyLayersBelow(), "ImportsUpwards"),
                 violation(ArchitectureRules.packagesHaveNoCycles(), "Cycle detected"),
+                violation(ArchitectureRules.layersImportOnlyLayersBelow(), "Violations$ChangesAnEntry"),
+                violation(ArchitectureRules.onlyMembershipChangesAnEntry(), "Violations$ChangesAnEntry"),
+                violation(
+                        ArchitectureRules.onlyDirectSenderSendsUserMessagesWithoutGossip(), "Violations$SendsDirectly"),
+                violation(ArchitectureRules.serfReachesMemberlistThroughOneInterface(), "ReachesPastTheLayer"),
                 violation(ArchitectureRules.onlyTestsUseTheVirtualNetwork(), "Violations$UsesTheVirtualNetwork"),
                 violation(ArchitectureRules.protocolStartsNoThreads(), "Violations$StartsAThread"),
                 violation(ArchitectureRules.protocolStartsNoThreads(), "Violations$UsesAnExecutor"),

@@ -1,4 +1,7 @@
-/** Network coordinates (Vivaldi), from which the round-trip time between any two nodes is estimated. */
+/**
+ * Estimates the round-trip time between any two nodes from network coordinates. Start at {@link io.gossip.coordinate.Coordinate}; {@code
+ * Vivaldi} has the algorithm.
+ */
 @NullMarked
 package io.gossip.coordinate;
 

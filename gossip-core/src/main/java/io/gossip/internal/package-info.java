@@ -1,6 +1,6 @@
 /**
- * What the packages and modules of this project need from each other. <b>Not API:</b> everything here may change or
- * disappear in any release.
+ * Holds the small types that several packages and modules share; like all internal packages, it may change in any release. Start at {@code
+ * Internal}, the annotation for internal members of public types.
  */
 @NullMarked
 package io.gossip.internal;

@@ -1,6 +1,6 @@
 /**
- * The keys of a running node, and the file in which they are stored (protocol reference, section 12.4; serf protocol
- * reference, section 15.2).
+ * Holds the encryption keys of a running node, and stores them in a file (protocol reference, section 12.4). Start at {@link
+ * io.gossip.keyring.LocalKeys}.
  */
 @NullMarked
 package io.gossip.keyring;

@@ -1,8 +1,6 @@
 /**
- * Optional Micrometer metrics, for applications that have Micrometer on the class path.
- *
- * <p>{@link io.gossip.micrometer.MicrometerMetrics} reports the membership layer's metrics, {@link io.gossip.micrometer.MemberGauges}
- * counts the members. {@code docs/operations.md} lists all meters.
+ * Reports a node's metrics to Micrometer, if the application has it; {@code docs/operations.md} lists all meters. Start at {@link
+ * io.gossip.micrometer.MicrometerMetrics}.
  */
 @NullMarked
 package io.gossip.micrometer;

@@ -1,8 +1,6 @@
 /**
- * What a node uses instead of threads and clocks: an event loop with timers, and a dispatcher to the application's own
- * threads.
- *
- * <p>Protocol code only uses the interfaces; the implementations adapt Netty and the JDK's executors.
+ * Gives a node an event loop with timers, and a dispatcher to the application's threads, in place of threads and clocks of its own. Start
+ * at {@link io.gossip.runtime.EventLoop}.
  */
 @NullMarked
 package io.gossip.runtime;

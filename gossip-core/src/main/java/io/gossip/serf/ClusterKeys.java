@@ -1,8 +1,9 @@
 package io.gossip.serf;
 
 import io.gossip.keyring.KeyText;
-import io.gossip.serf.KeyQueries.Answer;
-import io.gossip.serf.KeyQueries.Operation;
+import io.gossip.serf.internal.query.KeyQueries;
+import io.gossip.serf.internal.query.KeyQueries.Answer;
+import io.gossip.serf.internal.query.KeyQueries.Operation;
 import io.gossip.wire.Bytes;
 import io.gossip.wire.WireException;
 import java.util.HashMap;

@@ -2,7 +2,6 @@ package io.gossip.serf;
 
 import io.gossip.wire.Bytes;
 import java.util.Collections;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
@@ -28,12 +27,5 @@ public record QueryResult(Map<String, Bytes> answers, Set<String> unanswered, Se
         answers = Collections.unmodifiableMap(new LinkedHashMap<>(answers));
         unanswered = Set.copyOf(unanswered);
         unreached = Set.copyOf(unreached);
-    }
-
-    /** Returns a copy with further members that were not reached. */
-    QueryResult withUnreached(Set<String> more) {
-        Set<String> all = new HashSet<>(unreached);
-        all.addAll(more);
-        return new QueryResult(answers, unanswered, all);
     }
 }

@@ -1,5 +1,6 @@
 package io.gossip.serf;
 
+import io.gossip.serf.internal.message.QueryMessage;
 import io.gossip.wire.Bytes;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;

@@ -4,6 +4,7 @@ import io.gossip.coordinate.Coordinate;
 import io.gossip.internal.Internal;
 import io.gossip.internal.JoinProgress;
 import io.gossip.internal.ProcessWatch;
+import io.gossip.internal.ReportTags;
 import io.gossip.memberlist.Environment;
 import io.gossip.memberlist.JoinResult;
 import io.gossip.memberlist.MemberlistMetrics;
@@ -18,6 +19,12 @@ import io.gossip.runtime.Subscription;
 import io.gossip.serf.internal.Attachment;
 import io.gossip.serf.internal.Attachment.Kind;
 import io.gossip.serf.internal.Attachments;
+import io.gossip.serf.internal.attachment.AttachmentTracker;
+import io.gossip.serf.internal.listener.Subscriptions;
+import io.gossip.serf.internal.listener.Suspicions;
+import io.gossip.serf.internal.member.Members;
+import io.gossip.serf.internal.message.QueryMessage;
+import io.gossip.serf.internal.query.Queries;
 import io.gossip.wire.Bytes;
 import java.time.Duration;
 import java.util.EnumSet;
@@ -127,10 +134,22 @@ public final class Serf implements AutoCloseable {
         }
 
         private void replaceTags(Map<String, String> next, Promises.Promise<Void> promise) {
-            Map<String, String> fitting = ReportTags.dropIfTooLarge(next);
+            Map<String, String> fitting = fitting(next);
             node.setTags(
                     Tags.encode(fitting), AttachmentTracker.differInMore(tags, fitting), () -> promise.complete(null));
             tags = fitting;
+        }
+
+        /** Leaves out the reports if the tags are too large with them, so that they never displace the application's own tags. */
+        private static Map<String, String> fitting(Map<String, String> tags) {
+            try {
+                Tags.encode(tags);
+                return tags;
+            } catch (TagsTooLargeException e) {
+                Map<String, String> others = new HashMap<>(tags);
+                others.keySet().removeIf(ReportTags.NAMES.asMatchPredicate()); // their author adds again those that fit
+                return others;
+            }
         }
 
         private void changeTags(Map<String, String> changed, Set<String> removed, Promises.Promise<Void> promise) {

@@ -7,6 +7,7 @@ import static io.gossip.runtime.Settings.notNegative;
 import static io.gossip.runtime.Settings.positive;
 
 import io.gossip.internal.Capability;
+import io.gossip.internal.Internal;
 import io.gossip.keyring.LocalKeys;
 import io.gossip.memberlist.DelegateVersions;
 import io.gossip.memberlist.MemberlistConfig;
@@ -29,7 +30,7 @@ import org.jspecify.annotations.Nullable;
 public final class SerfConfig {
 
     /** Serf protocol versions: accepts 2 to 5, uses 5. */
-    static final DelegateVersions PROTOCOL =
+    private static final DelegateVersions PROTOCOL =
             new DelegateVersions(2, 5 + Capability.BATCHES.delegateBit + Capability.VERSION_MESSAGES.delegateBit, 5);
 
     private static final int MAX_RING = 1 << 20;
@@ -50,9 +51,9 @@ public final class SerfConfig {
     private final boolean replayEvents;
     private final int queryBuffer;
     private final boolean keepWhenCutOff;
-    final boolean tombstoneTimeoutIsSet;
+    private final boolean tombstoneTimeoutIsSet;
     final @Nullable Predicate<List<Member>> mergeFilter;
-    final @Nullable BiFunction<Member, Duration, Duration> reconnectTimeoutFor;
+    private final @Nullable BiFunction<Member, Duration, Duration> reconnectTimeoutFor;
     private final @Nullable LocalKeys keys;
     private final @Nullable SnapshotFile snapshotFile;
 
@@ -178,10 +179,30 @@ public final class SerfConfig {
     /**
      * See {@link Builder#tombstoneTimeout}.
      *
-     * @return how long a member that left stays in the member list
+     * @return how long a member that left stays in the member list at most. Unless this was set, all but the latest ones are removed sooner
      */
     public Duration tombstoneTimeout() {
         return tombstoneTimeout;
+    }
+
+    /**
+     * Whether the application has set the {@link #tombstoneTimeout}. Not for applications: it may change in any release.
+     *
+     * @return false for the default
+     */
+    @Internal
+    public boolean tombstoneTimeoutIsSet() {
+        return tombstoneTimeoutIsSet;
+    }
+
+    /**
+     * The application's rule for how long a failed member is kept. Not for applications: it may change in any release.
+     *
+     * @return null if there is none
+     */
+    @Internal
+    public @Nullable BiFunction<Member, Duration, Duration> reconnectTimeoutFor() {
+        return reconnectTimeoutFor;
     }
 
     /**

@@ -3,6 +3,29 @@ package io.gossip.serf;
 import io.gossip.memberlist.MemberlistMetrics;
 import io.gossip.memberlist.NodeDelegate;
 import io.gossip.runtime.Printable;
+import io.gossip.serf.internal.event.EventSender;
+import io.gossip.serf.internal.event.IncomingBatches;
+import io.gossip.serf.internal.event.UserEvents;
+import io.gossip.serf.internal.member.MemberLifecycle;
+import io.gossip.serf.internal.member.MemberRow;
+import io.gossip.serf.internal.member.Members;
+import io.gossip.serf.internal.member.OwnNews;
+import io.gossip.serf.internal.message.Batch;
+import io.gossip.serf.internal.message.BatchReceipt;
+import io.gossip.serf.internal.message.Broadcasts;
+import io.gossip.serf.internal.message.JoinIntent;
+import io.gossip.serf.internal.message.LamportClock;
+import io.gossip.serf.internal.message.LeaveIntent;
+import io.gossip.serf.internal.message.PushPullState;
+import io.gossip.serf.internal.message.QueryMessage;
+import io.gossip.serf.internal.message.QueryResponse;
+import io.gossip.serf.internal.message.Relay;
+import io.gossip.serf.internal.message.SerfMessage;
+import io.gossip.serf.internal.message.UserEventMessage;
+import io.gossip.serf.internal.message.VersionMessage;
+import io.gossip.serf.internal.query.Mergers;
+import io.gossip.serf.internal.query.PendingQueries;
+import io.gossip.serf.internal.query.Queries;
 import io.gossip.wire.Address;
 import io.gossip.wire.Bytes;
 import io.gossip.wire.WireException;
@@ -148,15 +171,15 @@ final class SerfDelegate implements NodeDelegate {
         Map<String, Long> statusTimes = new LinkedHashMap<>();
         List<String> left = new ArrayList<>();
         for (MemberRow row : members.rows()) {
-            if (row.secret) {
+            if (row.secret()) {
                 continue;
             }
             // Omit members that are leaving: a Go node that knew the time of the leave intent would ignore the intent
             // itself.
-            if (row.status != MemberStatus.LEAVING) {
-                statusTimes.put(row.name, row.statusTime);
+            if (row.status() != MemberStatus.LEAVING) {
+                statusTimes.put(row.name, row.statusTime());
             }
-            if (row.status == MemberStatus.LEFT) {
+            if (row.status() == MemberStatus.LEFT) {
                 left.add(row.name);
             }
         }

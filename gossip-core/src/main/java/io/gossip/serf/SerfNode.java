@@ -17,6 +17,33 @@ import io.gossip.runtime.NamedList;
 import io.gossip.runtime.Outbox;
 import io.gossip.runtime.Timer;
 import io.gossip.serf.internal.Attachment;
+import io.gossip.serf.internal.attachment.AttachmentTracker;
+import io.gossip.serf.internal.event.EventSender;
+import io.gossip.serf.internal.event.IncomingBatches;
+import io.gossip.serf.internal.event.OutgoingEvents;
+import io.gossip.serf.internal.event.UserEvents;
+import io.gossip.serf.internal.listener.Subscriptions;
+import io.gossip.serf.internal.member.Announcer;
+import io.gossip.serf.internal.member.Audience;
+import io.gossip.serf.internal.member.Coordinates;
+import io.gossip.serf.internal.member.CutOffCheck;
+import io.gossip.serf.internal.member.Intents;
+import io.gossip.serf.internal.member.LeaveCheck;
+import io.gossip.serf.internal.member.MemberLifecycle;
+import io.gossip.serf.internal.member.MemberRow;
+import io.gossip.serf.internal.member.Members;
+import io.gossip.serf.internal.member.OwnNews;
+import io.gossip.serf.internal.member.Recorder;
+import io.gossip.serf.internal.message.Broadcasts;
+import io.gossip.serf.internal.message.LamportClock;
+import io.gossip.serf.internal.message.QueryMessage;
+import io.gossip.serf.internal.query.KeyQueries;
+import io.gossip.serf.internal.query.Mergers;
+import io.gossip.serf.internal.query.NameVote;
+import io.gossip.serf.internal.query.OutgoingQueries;
+import io.gossip.serf.internal.query.PendingQueries;
+import io.gossip.serf.internal.query.Queries;
+import io.gossip.serf.internal.query.Views;
 import io.gossip.snapshot.Snapshot;
 import io.gossip.snapshot.SnapshotFile;
 import io.gossip.wire.Bytes;
@@ -310,7 +337,7 @@ public final class SerfNode {
     public SerfInspection inspect() {
         List<SerfInspection.KnownMember> known = new ArrayList<>(members.size());
         for (MemberRow row : members.rows()) {
-            known.add(new SerfInspection.KnownMember(row.name, row.status, row.statusTime, row.mayBeLeave));
+            known.add(new SerfInspection.KnownMember(row.name, row.status(), row.statusTime(), row.mayBeLeave()));
         }
         return new SerfInspection(
                 clock.time(), userEvents.clock().time(), queries.clock().time(), known);

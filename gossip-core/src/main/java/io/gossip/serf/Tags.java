@@ -1,5 +1,6 @@
 package io.gossip.serf;
 
+import io.gossip.internal.Internal;
 import io.gossip.wire.Bytes;
 import io.gossip.wire.MsgpackReader;
 import io.gossip.wire.MsgpackWriter;
@@ -57,8 +58,15 @@ public final class Tags {
         return decode(meta, complaint -> {});
     }
 
-    /** Decodes the tags in a node's meta and reports malformed meta. */
-    static Map<String, String> decode(Bytes meta, Consumer<String> complaints) {
+    /**
+     * Like {@link #decode(Bytes)}, but reports malformed meta. Not for applications: it may change in any release.
+     *
+     * @param meta the node's meta
+     * @param complaints receives what is wrong with it
+     * @return unmodifiable, sorted by key
+     */
+    @Internal
+    public static Map<String, String> decode(Bytes meta, Consumer<String> complaints) {
         if (meta.isEmpty() || (meta.at(0) & 0xFF) != MAGIC) {
             return Map.of(ROLE, new String(meta.toArray(), StandardCharsets.UTF_8));
         }

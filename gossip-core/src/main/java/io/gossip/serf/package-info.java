@@ -1,8 +1,6 @@
 /**
- * The serf layer on top of the membership layer: tags, join and leave intents, and member events.
- *
- * <p>Start at {@link io.gossip.serf.Serf}. Everything else runs on the node's event loop. Compatible with Serf protocol 5 of HashiCorp's
- * agents (serf protocol reference).
+ * Adds tags, leaving in order, events and queries to memberlist, compatible with protocol 5 of HashiCorp's Serf. Start at {@link
+ * io.gossip.serf.Serf}.
  */
 @NullMarked
 package io.gossip.serf;

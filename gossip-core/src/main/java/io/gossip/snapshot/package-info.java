@@ -1,4 +1,7 @@
-/** What a node remembers of its cluster across restarts (serf protocol reference, section 10). */
+/**
+ * Stores what a node remembers of its cluster across restarts (serf protocol reference, section 10). Start at {@link
+ * io.gossip.snapshot.SnapshotFile}.
+ */
 @NullMarked
 package io.gossip.snapshot;
 

@@ -1,6 +1,6 @@
 /**
- * Sends and receives datagrams and streams. An interface with a real implementation for production and a simulated one
- * for tests.
+ * Defines how a node sends and receives packets and streams, on a real or a simulated network. Start at {@link
+ * io.gossip.transport.Transport}.
  */
 @NullMarked
 package io.gossip.transport;

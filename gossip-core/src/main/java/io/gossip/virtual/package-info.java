@@ -1,9 +1,6 @@
 /**
- * A simulated environment for nodes: a clock that moves only when told to, event loops that use it, and an in-memory network.
- *
- * <p>It implements the same interfaces as the Netty classes used in production, so nodes run unmodified: hundreds of them on one thread,
- * and thousands of times faster than in real time. Runs with the same random seed are identical. The engine's tests and the simulator use
- * this package; production code does not. Not thread-safe.
+ * Simulates time and a network in memory, so that tests and the simulator run hundreds of unmodified nodes on one thread, with the same
+ * result for the same seed. Start at {@link io.gossip.virtual.VirtualTime}; none of these classes is thread-safe.
  */
 @NullMarked
 package io.gossip.virtual;

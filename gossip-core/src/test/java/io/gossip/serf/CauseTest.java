@@ -4,6 +4,7 @@ import static io.gossip.serf.VirtualCluster.status;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.serf.Cause.Reason;
+import io.gossip.serf.internal.member.LifecycleRig;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -2,6 +2,9 @@ package io.gossip.serf;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gossip.serf.internal.listener.Suspicions;
+import io.gossip.serf.internal.member.LifecycleRig;
+import io.gossip.serf.internal.member.Recorder;
 import io.gossip.snapshot.SnapshotFile;
 import io.gossip.testing.Allocation;
 import java.nio.file.Path;

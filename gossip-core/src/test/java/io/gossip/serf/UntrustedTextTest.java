@@ -3,6 +3,11 @@ package io.gossip.serf;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.runtime.LogLimiter;
+import io.gossip.serf.internal.event.UserEvents;
+import io.gossip.serf.internal.member.Members;
+import io.gossip.serf.internal.message.QueryMessage;
+import io.gossip.serf.internal.message.UserEventMessage;
+import io.gossip.serf.internal.query.Queries;
 import io.gossip.testing.RecordedLog;
 import io.gossip.virtual.VirtualTime;
 import io.gossip.wire.Address;

@@ -33,26 +33,26 @@ import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 
 /** Serf nodes in virtual time: node {@code n} has the address {@code 10.0.0.n:7946}. */
-final class VirtualCluster {
+public final class VirtualCluster {
 
-    final VirtualTime time = new VirtualTime();
-    final VirtualNetwork net;
-    MemberlistMetrics metrics = MemberlistMetrics.NONE;
+    public final VirtualTime time = new VirtualTime();
+    public final VirtualNetwork net;
+    public MemberlistMetrics metrics = MemberlistMetrics.NONE;
     private final long seed;
     private final Map<String, VirtualTransport> transports = new LinkedHashMap<>();
     private final Map<String, VirtualDispatcher> dispatchers = new LinkedHashMap<>();
     private final Map<String, List<SerfEvent>> events = new LinkedHashMap<>();
 
-    VirtualCluster(long seed) {
+    public VirtualCluster(long seed) {
         this.seed = seed;
         this.net = new VirtualNetwork(time, new SplittableRandom(seed));
     }
 
-    Serf start(String name, int number, UnaryOperator<SerfConfig.Builder> settings) {
+    public Serf start(String name, int number, UnaryOperator<SerfConfig.Builder> settings) {
         return start(name, "10.0.0." + number, List.of(), settings);
     }
 
-    Serf start(String name, String host, List<String> seeds, UnaryOperator<SerfConfig.Builder> settings) {
+    public Serf start(String name, String host, List<String> seeds, UnaryOperator<SerfConfig.Builder> settings) {
         Environment environment = environment(name, host);
         List<SerfEvent> heard = new ArrayList<>();
         events.put(name, heard);
@@ -79,14 +79,14 @@ final class VirtualCluster {
     }
 
     /** A member that announces the versions of a Go agent, so that all events are gossiped. Returns the messages that it receives. */
-    List<Bytes> startLikeGo(String name, int number, int seedNumber) {
+    public List<Bytes> startLikeGo(String name, int number, int seedNumber) {
         List<Bytes> received = new ArrayList<>();
         startWithoutSerf(name, number, seedNumber, 5, () -> Bytes.EMPTY, received::add, fingerprint -> Bytes.EMPTY);
         return received;
     }
 
     /** A member that announces the versions of the release, which reads batches but passes no attachments on. */
-    MemberlistNode startLikeReleased(
+    public MemberlistNode startLikeReleased(
             String name,
             int number,
             int seedNumber,
@@ -140,7 +140,7 @@ final class VirtualCluster {
     }
 
     /** A node whose messages a test can read on the network. */
-    Serf startUncompressed(String name, int number, int seedNumber) {
+    public Serf startUncompressed(String name, int number, int seedNumber) {
         MemberlistConfig config = MemberlistConfig.lan(name)
                 .seeds(List.of("10.0.0." + seedNumber))
                 .framing(FramingConfig.plain().withCompression(false))
@@ -155,7 +155,7 @@ final class VirtualCluster {
     }
 
     /** A seed that lists many members like the given one. They do not exist. */
-    void startSeedOfCrowd(int number, int size, Member like) {
+    public void startSeedOfCrowd(int number, int size, Member like) {
         List<Alive> crowd = IntStream.range(0, size)
                 .mapToObj(i -> new Alive(
                         1,
@@ -176,35 +176,35 @@ final class VirtualCluster {
         time.runUntilIdle();
     }
 
-    Serf start(String name, int number) {
+    public Serf start(String name, int number) {
         return start(name, number, settings -> settings);
     }
 
     /** A node whose seed is the node of that number. */
-    Serf startWithSeed(String name, int number, int seedNumber) {
+    public Serf startWithSeed(String name, int number, int seedNumber) {
         return startWithSeeds(name, number, List.of("10.0.0." + seedNumber));
     }
 
-    Serf startWithSeeds(String name, int number, List<String> seeds) {
+    public Serf startWithSeeds(String name, int number, List<String> seeds) {
         return start(name, "10.0.0." + number, seeds, settings -> settings);
     }
 
-    VirtualTransport transport(String name) {
+    public VirtualTransport transport(String name) {
         return transports.get(name);
     }
 
     /** Runs the listeners of a node. */
-    VirtualDispatcher dispatcher(String name) {
+    public VirtualDispatcher dispatcher(String name) {
         return dispatchers.get(name);
     }
 
     /** Kills a node as kill -9 does. */
-    void kill(String name) {
+    public void kill(String name) {
         net.kill(transports.get(name).localAddress());
     }
 
     /** What the node told its listener about members, as {@code JOIN b}. */
-    List<String> events(String name) {
+    public List<String> events(String name) {
         return events.get(name).stream()
                 .map(MemberEvent.class::cast)
                 .map(event -> event.type() + " " + event.member().name())
@@ -212,13 +212,13 @@ final class VirtualCluster {
     }
 
     /** Waits until something is so, and fails if it does not become so in time. */
-    void await(Duration limit, BooleanSupplier condition) {
+    public void await(Duration limit, BooleanSupplier condition) {
         assertThat(time.advanceUntil(condition, limit))
                 .as("in " + limit + ": events " + events)
                 .isTrue();
     }
 
-    static MemberStatus status(Serf serf, String name) {
+    public static MemberStatus status(Serf serf, String name) {
         return serf.member(name).map(Member::status).orElse(null);
     }
 }

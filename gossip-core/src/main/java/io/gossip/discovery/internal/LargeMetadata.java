@@ -1,5 +1,6 @@
 package io.gossip.discovery.internal;
 
+import io.gossip.internal.ReportTags;
 import io.gossip.memberlist.internal.content.Pages;
 import io.gossip.runtime.ConfigurationException;
 import io.gossip.runtime.Printable;
@@ -44,9 +45,9 @@ public record LargeMetadata(Map<String, String> tags, Attachment attachment) {
             "hint",
             "grpc_port",
             "gossip-hinted-only",
-            "gossip-unhealthy",
-            "gossip-failing",
-            "gossip-warmth");
+            ReportTags.UNHEALTHY,
+            ReportTags.FAILING,
+            ReportTags.WARMTH);
 
     private static final Function<Page, Map<String, String>> DECODER = LargeMetadata::decode;
 

@@ -1,4 +1,4 @@
-/** Which address, port and name a node gets, and where its seeds are. <b>Not API.</b> */
+/** Decides which address, port and name a node gets, and where its seeds are. Start at {@code AdvertiseAddress}. */
 @NullMarked
 package io.gossip.internal.address;
 

@@ -1,4 +1,4 @@
-/** Checks a node's own certificate, its renewals, and the names in those of others. <b>Not API.</b> */
+/** Checks a node's own certificate, its renewals, and the names in the certificates of others. Start at {@code CurrentCredentials}. */
 @NullMarked
 package io.gossip.internal.certificate;
 

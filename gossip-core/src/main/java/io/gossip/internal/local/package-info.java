@@ -1,4 +1,4 @@
-/** How the nodes of one machine find each other. <b>Not API.</b> */
+/** Lets the nodes of one machine find each other. Start at {@code LocalSearch}. */
 @NullMarked
 package io.gossip.internal.local;
 

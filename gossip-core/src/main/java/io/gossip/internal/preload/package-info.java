@@ -1,4 +1,4 @@
-/** Loads a node's classes ahead of its start. <b>Not API.</b> */
+/** Loads a node's classes ahead of its start. Start at {@code ClassPreloader}. */
 @NullMarked
 package io.gossip.internal.preload;
 

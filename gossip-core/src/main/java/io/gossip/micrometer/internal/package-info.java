@@ -1,4 +1,4 @@
-/** Keeps Micrometer away from the event loop. Not for applications: it may change in any release. */
+/** Keeps Micrometer away from the event loop, because a registry may block. Start at {@code MetricsRelay}. */
 @NullMarked
 package io.gossip.micrometer.internal;
 

@@ -1,7 +1,6 @@
 /**
- * Event loops on Netty's threads, as used in production.
- *
- * <p>A separate package, so that {@link io.gossip.runtime} does not need Netty.
+ * Runs event loops on Netty's threads, so that {@code io.gossip.runtime} does not need Netty. Start at {@link
+ * io.gossip.runtime.netty.NettyEventLoop}.
  */
 @NullMarked
 package io.gossip.runtime.netty;

@@ -1,4 +1,7 @@
-/** Content that is too large for the tags. Not for applications: it may change in any release. */
+/**
+ * Describes attachments, which are content that is too large for the tags, for the layers that write and read them. Start at {@code
+ * Attachments}.
+ */
 @NullMarked
 package io.gossip.serf.internal;
 

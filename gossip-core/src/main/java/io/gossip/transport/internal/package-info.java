@@ -1,4 +1,4 @@
-/** Transports that several packages share. <b>Not API.</b> */
+/** Holds transports that several packages share. Start at {@code Disconnected}, the transport of a node without a network. */
 @NullMarked
 package io.gossip.transport.internal;
 

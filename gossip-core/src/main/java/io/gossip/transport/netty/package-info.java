@@ -1,4 +1,6 @@
-/** The transport used in production: UDP and TCP on one port with Netty, on the node's own event loop. */
+/**
+ * Sends packets and streams with Netty, over UDP, TCP and QUIC on one port. Start at {@link io.gossip.transport.netty.NettyTransport}.
+ */
 @NullMarked
 package io.gossip.transport.netty;
 

@@ -5,7 +5,7 @@ import static io.gossip.simulator.mutant.Mutant.weave;
 
 import io.gossip.memberlist.LivenessAdvice;
 import io.gossip.memberlist.MutantAdvice;
-import io.gossip.serf.SerfAdvice;
+import io.gossip.serf.internal.member.SerfAdvice;
 import java.util.List;
 import net.bytebuddy.implementation.FixedValue;
 import net.bytebuddy.implementation.StubMethod;

@@ -4,7 +4,7 @@ import static io.gossip.simulator.mutant.Mutant.replace;
 import static io.gossip.simulator.mutant.Mutant.weave;
 
 import io.gossip.memberlist.MutantAdvice;
-import io.gossip.serf.SerfAdvice;
+import io.gossip.serf.internal.member.SerfAdvice;
 import java.util.List;
 import net.bytebuddy.implementation.ExceptionMethod;
 import net.bytebuddy.implementation.FixedValue;

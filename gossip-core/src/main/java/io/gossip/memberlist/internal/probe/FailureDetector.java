@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>If each node chose on its own, a member could go unprobed for many seconds. So the calendar says whose
  * {@linkplain Ring#inTurn turn} it is, and every member is probed once in each interval
- * ({@link Refinement#SHARED_SCHEDULE}). Nothing else depends on the calendar: where clocks or member lists differ,
+ * ({@link Refinement#SHARED_SCHEDULE}). Nothing else in failure detection depends on the calendar: where clocks or member lists differ,
  * the choices are as independent as in SWIM.
  *
  * <p>There is one probe at a time. The next one starts an interval after the start of the last one, or at its end if it

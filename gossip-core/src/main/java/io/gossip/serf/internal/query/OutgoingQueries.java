@@ -1,0 +1,214 @@
+package io.gossip.serf.internal.query;
+
+import io.gossip.memberlist.internal.MemberlistLayer;
+import io.gossip.memberlist.internal.spread.DirectSender;
+import io.gossip.runtime.LogLimiter;
+import io.gossip.runtime.Printable;
+import io.gossip.serf.Query;
+import io.gossip.serf.QueryResult;
+import io.gossip.serf.SerfConfig;
+import io.gossip.serf.internal.member.MemberRow;
+import io.gossip.serf.internal.member.Members;
+import io.gossip.serf.internal.message.Broadcasts;
+import io.gossip.serf.internal.message.QueryFilter;
+import io.gossip.serf.internal.message.QueryMessage;
+import io.gossip.serf.internal.message.QueryResponse;
+import io.gossip.serf.internal.message.Relay;
+import io.gossip.wire.Address;
+import io.gossip.wire.Bytes;
+import io.gossip.wire.WireException;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.Set;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.random.RandomGenerator;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Sends the queries of this node, and its answers to those of other nodes (serf protocol reference, sections 8.1 to 8.5). */
+public final class OutgoingQueries {
+
+    private static final Logger log = LoggerFactory.getLogger(OutgoingQueries.class);
+
+    /** The default timeout of a query, in gossip intervals for each digit of the number of members. */
+    private static final int TIMEOUT = 16;
+
+    private final SerfConfig config;
+    private final Members members;
+    private final RandomGenerator random;
+    private final Broadcasts broadcasts;
+    private final PendingQueries pending;
+    private final LogLimiter limiter;
+    private final MemberlistLayer memberlist;
+    private final Queries queries;
+
+    public OutgoingQueries(
+            SerfConfig config,
+            Members members,
+            RandomGenerator random,
+            MemberlistLayer memberlist,
+            Queries queries,
+            Broadcasts broadcasts,
+            PendingQueries pending,
+            LogLimiter limiter) {
+        this.config = config;
+        this.members = members;
+        this.random = random;
+        this.memberlist = memberlist;
+        this.queries = queries;
+        this.broadcasts = broadcasts;
+        this.pending = pending;
+        this.limiter = limiter;
+    }
+
+    /**
+     * Sends a query to all members that it is addressed to, also to members that this node does not know yet.
+     *
+     * @param listener receives each answer and the name of its member
+     * @param done receives the result
+     * @throws IllegalArgumentException if it is too long, or an expression is malformed
+     */
+    public void send(Query query, BiConsumer<String, Bytes> listener, Consumer<QueryResult> done) {
+        QueryMessage message = message(query, QueryMessage.ACK);
+        Set<String> addressed = new HashSet<>();
+        try {
+            QueryFilter filter = QueryFilter.decode(message.filters());
+            members.rows().stream()
+                    .filter(row -> !row.isGone() && filter.matches(row.name, row.tags()))
+                    .forEach(row -> addressed.add(row.name));
+        } catch (WireException malformed) {
+            throw new IllegalArgumentException("query '" + query.name() + "' has " + malformed.getMessage());
+        }
+        Bytes encoded = message.encode();
+        if (!broadcasts.add(Broadcasts.Kind.QUERY, encoded)) {
+            throw new IllegalArgumentException("query '" + query.name() + "' does not fit into a packet");
+        }
+        boolean isVote = query.name().equals(NameVote.QUERY);
+        if (!isVote && addressed.size() <= DirectSender.SLICE) {
+            // Gossip takes several steps. It also reaches members that miss this packet, and the other node in a vote.
+            addressed.stream()
+                    .map(members::get)
+                    .filter(row -> row != null && !members.isSelf(row))
+                    .forEach(row -> send(row.node().address(), encoded));
+        }
+        Set<String> missing = new HashSet<>(query.nodes());
+        missing.removeIf(members::isPresent);
+        pending.add(message, addressed, listener, result -> {
+            missing.addAll(result.unreached());
+            QueryResult complete = new QueryResult(result.answers(), result.unanswered(), missing);
+            report(query, complete);
+            done.accept(complete);
+        });
+        if (isVote) {
+            queries.skip(message);
+        } else {
+            queries.receive(message);
+        }
+    }
+
+    /**
+     * Sends a query to the given members only, which do not pass it on.
+     *
+     * @param listener receives each answer and the name of its member
+     * @param done called when all have answered, or at the timeout
+     */
+    void ask(Collection<MemberRow> some, Query query, BiConsumer<String, Bytes> listener, Runnable done) {
+        QueryMessage message = message(query, QueryMessage.NO_BROADCAST);
+        queries.skip(message);
+        Bytes encoded = message.encode();
+        Set<String> names = new HashSet<>();
+        for (MemberRow row : some) {
+            names.add(row.name);
+            send(row.node().address(), encoded);
+        }
+        pending.add(message, names, listener, result -> done.run());
+    }
+
+    private QueryMessage message(Query query, long flags) {
+        Address self = memberlist.localNode().address();
+        return new QueryMessage(
+                queries.clock().time(),
+                random.nextInt(Integer.MAX_VALUE),
+                self.ip(),
+                self.port(),
+                config.memberlist().name(),
+                QueryFilter.encode(query),
+                flags,
+                query.relays(),
+                query.timeout().isZero() ? defaultNanos() : query.timeout().toNanos(),
+                query.name(),
+                query.payload());
+    }
+
+    /** The more members there are, the longer gossip takes (section 8.1). */
+    private long defaultNanos() {
+        int digits = String.valueOf(memberlist.aliveCount()).length();
+        return config.memberlist().gossip().interval().toNanos() * TIMEOUT * digits;
+    }
+
+    private void report(Query query, QueryResult result) {
+        if (!query.name().startsWith(Queries.INTERNAL)) {
+            memberlist
+                    .metrics()
+                    .queryEnded(
+                            result.answers().size(),
+                            result.unanswered().size(),
+                            result.unreached().size());
+        }
+    }
+
+    /** Confirms that a query has arrived. */
+    public void acknowledge(QueryMessage query, Bytes ack) {
+        if (!pending.responded(QueryResponse.ack(query, config.memberlist().name()))) {
+            send(Address.of(query.ip(), query.port()), ack);
+            relay(query, ack);
+        }
+    }
+
+    /**
+     * Answers a query.
+     *
+     * @throws IllegalArgumentException if the answer is too long
+     */
+    public void answer(QueryMessage query, Bytes data) {
+        String self = config.memberlist().name();
+        QueryResponse answer = new QueryResponse(query.time(), query.id(), self, 0, data);
+        Bytes response = answer.encode();
+        if (response.length() <= memberlist.longestMessage() && pending.responded(answer)) {
+            return; // it was asked by this node itself, which may not reach itself at the address that it announces
+        }
+        String refusal = memberlist.direct().send(Address.of(query.ip(), query.port()), response);
+        if (refusal != null) {
+            // Most handlers ignore the future of their answer.
+            limiter.log(
+                    "answer",
+                    "",
+                    more -> log.warn(
+                            "Cannot answer query '{}': {} ({} more like this)",
+                            Printable.of(query.name()),
+                            refusal,
+                            more));
+            throw new IllegalArgumentException("Cannot answer query '" + query.name() + "': " + refusal);
+        }
+        relay(query, response);
+    }
+
+    /** Lets other members forward copies of an answer or acknowledgement if the query asks for that (section 8.5). */
+    private void relay(QueryMessage query, Bytes response) {
+        if (query.relayFactor() == 0) {
+            return;
+        }
+        Bytes relay = new Relay(query.ip(), query.port(), query.sourceNode(), response).encode();
+        members.chooseHelpers(query.relayFactor(), query.sourceNode(), random)
+                .forEach(helper -> send(helper.node().address(), relay));
+    }
+
+    /** Sends a message that may get lost. */
+    public void send(Address to, Bytes message) {
+        String refusal = memberlist.direct().send(to, message);
+        if (refusal != null) {
+            log.debug("Cannot send a message to {}: {}", to, refusal);
+        }
+    }
+}

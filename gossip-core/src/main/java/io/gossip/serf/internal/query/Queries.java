@@ -1,0 +1,137 @@
+package io.gossip.serf.internal.query;
+
+import io.gossip.runtime.LogLimiter;
+import io.gossip.runtime.Printable;
+import io.gossip.serf.internal.member.MemberRow;
+import io.gossip.serf.internal.member.Members;
+import io.gossip.serf.internal.message.LamportClock;
+import io.gossip.serf.internal.message.LamportWindow;
+import io.gossip.serf.internal.message.QueryFilter;
+import io.gossip.serf.internal.message.QueryMessage;
+import io.gossip.serf.internal.message.QueryResponse;
+import io.gossip.wire.Address;
+import io.gossip.wire.Bytes;
+import io.gossip.wire.WireException;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Receives queries: detects duplicates, acknowledges those that are addressed to this node, and passes them to the application (serf
+ * protocol reference, section 8.3).
+ */
+public final class Queries {
+
+    /** Queries whose names begin like this are for serf itself, not for the application. */
+    public static final String INTERNAL = "_serf_";
+
+    private static final Logger log = LoggerFactory.getLogger(Queries.class);
+
+    private final Members members;
+    private final String selfName;
+    private final LamportClock clock = new LamportClock();
+    private final LamportWindow<Long> seen;
+    private final LogLimiter limiter;
+    private final BiConsumer<QueryMessage, Bytes> acknowledger;
+    private final Consumer<QueryMessage> internal;
+    private final Consumer<QueryMessage> application;
+
+    /** Queries before this time were received by an earlier run of this node. */
+    private long firstTime;
+
+    /**
+     * Creates the state of one node.
+     *
+     * @param acknowledger sends an acknowledgement of a query
+     * @param internal receives each query to serf itself
+     * @param application receives each other query that this node should answer
+     */
+    public Queries(
+            String selfName,
+            Members members,
+            int buffer,
+            LogLimiter limiter,
+            BiConsumer<QueryMessage, Bytes> acknowledger,
+            Consumer<QueryMessage> internal,
+            Consumer<QueryMessage> application) {
+        this.selfName = selfName;
+        this.members = members;
+        this.seen = new LamportWindow<>(buffer, id -> Long.BYTES);
+        this.limiter = limiter;
+        this.acknowledger = acknowledger;
+        this.internal = internal;
+        this.application = application;
+    }
+
+    public LamportClock clock() {
+        return clock;
+    }
+
+    /**
+     * Ignores queries that an earlier run of this node has received.
+     *
+     * @param time the time of the last one, 0 if there was none
+     */
+    public void resume(long time) {
+        clock.witness(time);
+        firstTime = time + 1;
+    }
+
+    /**
+     * Handles a query.
+     *
+     * @return whether it is new and should be forwarded
+     */
+    public boolean receive(QueryMessage query) {
+        clock.witness(query.time());
+        if (Long.compareUnsigned(query.time(), firstTime) < 0) {
+            return false;
+        }
+        if (seen.isTooOld(query.time(), clock)) {
+            limiter.log(
+                    "old query",
+                    "",
+                    more -> log.warn(
+                            "Ignored query {}: its time {} is too old, the clock is at {} ({} more like this)",
+                            Printable.of(query.name()),
+                            Long.toUnsignedString(query.time()),
+                            Long.toUnsignedString(clock.time()),
+                            more));
+            return false;
+        }
+        if (!seen.add(query.time(), query.id())) {
+            return false;
+        }
+        if (isForThisNode(query) && Address.isValidIp(query.ip())) {
+            if (query.wantsAck()) {
+                acknowledger.accept(query, QueryResponse.ack(query, selfName).encode());
+            }
+            (query.name().startsWith(INTERNAL) ? internal : application).accept(query);
+        }
+        return query.mayBePassedOn();
+    }
+
+    /** Remembers a query of this node that other nodes only should answer. */
+    void skip(QueryMessage query) {
+        clock.witness(query.time());
+        seen.add(query.time(), query.id());
+    }
+
+    private boolean isForThisNode(QueryMessage query) {
+        MemberRow self = members.get(selfName);
+        try {
+            return self != null && QueryFilter.decode(query.filters()).matches(selfName, self.tags());
+        } catch (WireException malformed) {
+            limiter.log(
+                    "query filter",
+                    "",
+                    more -> log.warn(
+                            "Ignored query {}: {} ({} more like this)",
+                            Printable.of(query.name()),
+                            malformed.getMessage(),
+                            more));
+            return false;
+        }
+    }
+}
