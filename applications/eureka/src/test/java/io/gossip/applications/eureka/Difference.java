@@ -21,7 +21,7 @@ enum Difference {
         }
     },
     OVERRIDE_WITHOUT_A_CHANGE(
-            "you take an instance out of service that has that status already", "UNKNOWN", "OUT_OF_SERVICE") {
+            "you set `OUT_OF_SERVICE` on an instance that already has that status", "UNKNOWN", "OUT_OF_SERVICE") {
         @Override
         Object example(Endpoint at) {
             at.register(instance(name()).put("status", "OUT_OF_SERVICE"));
@@ -65,7 +65,7 @@ enum Difference {
             return at.fields(path()).get("port/$");
         }
     },
-    SPELLING("a status, a `vipAddress` or an `appGroupName` is in another case", "UNKNOWN, 0 found", "UP, 1 found") {
+    SPELLING("a status, a `vipAddress` or an `appGroupName` has other capitals", "UNKNOWN, 0 found", "UP, 1 found") {
         @Override
         Object example(Endpoint at) {
             at.register(instance(name()).put("status", "up"));
