@@ -13,8 +13,8 @@ import java.util.random.RandomGenerator;
  * @param count number of messages of each application
  * @param bytes length of each message; those that fit into no packet are shortened
  */
-@Syntax("broadcast <hosts> <count> <bytes>: the nodes gossip this many messages of their own, each no longer than a"
-        + " packet can carry")
+@Syntax("broadcast <hosts> <count> <bytes>: each of the nodes gossips this many messages of its application"
+        + " through the memberlist layer; a message must fit into a packet")
 public record Broadcasts(Targets targets, int count, int bytes) implements Fault {
 
     /**

@@ -18,8 +18,8 @@ import org.jspecify.annotations.Nullable;
  * @param burst average length of a burst, above zero
  * @param links the affected links
  */
-@Syntax("bursts <share> <time> [links]: each link fails for this share of the time, on average for this long, and"
-        + " loses everything meanwhile")
+@Syntax("bursts <share> <time> [links]: each link between two hosts is down for the given share of the time, in"
+        + " outages whose average length is the given time")
 public record BurstLoss(double share, Duration burst, Links links) implements Fault {
 
     /**

@@ -13,9 +13,9 @@ import java.util.random.RandomGenerator;
  * @param silent whether the hosts fail, too; otherwise they refuse connections, as after {@code kill -9}
  * @param comeback how the processes start again
  */
-@Syntax(
-        "crash <hosts> [silent] [moved|renamed|replaced|swapped]: the processes are killed, or fail with their hosts (silent);"
-                + " afterwards they start again, possibly at another address, with another name, with both, or at each other's addresses")
+@Syntax("crash <hosts> [silent] [moved|renamed|replaced|swapped]: the processes are killed, and start again when"
+        + " the fault ends; silent makes their hosts go down too; they return at a new address (moved), with a new"
+        + " name (renamed), with both (replaced), or at each other's addresses (swapped)")
 public record Crash(Targets targets, boolean silent, Comeback comeback) implements Fault {
 
     /**

@@ -23,8 +23,8 @@ import java.util.random.RandomGenerator;
  * @param targets the hosts of the nodes
  * @param parts number of messages in the packet, up to the limit of 255
  */
-@Syntax("crowd <hosts> <parts>: an outsider with the right key sends the nodes packets of this many messages, up to"
-        + " 255")
+@Syntax("crowd <hosts> <parts>: a program that is no member, but has the key, sends the nodes packets that are"
+        + " crowded with this many messages, up to 255")
 public record Crowd(Targets targets, int parts) implements Fault {
 
     private static final Transport.SendListener IGNORED = new Transport.SendListener() {

@@ -17,8 +17,8 @@ import java.util.random.RandomGenerator;
  * @param targets the affected hosts
  * @param cost duration of each call if they are slow, otherwise zero
  */
-@Syntax("delegate throws|blocks|slow <hosts> [time]: each call of the application by its node throws, never returns or"
-        + " takes this long")
+@Syntax("delegate throws|blocks|slow <hosts> [time]: each callback from the node to its application throws, never"
+        + " returns or takes this long")
 public record DelegateTrouble(Kind kind, Targets targets, Duration cost) implements Fault {
 
     /** What is wrong with the calls. */

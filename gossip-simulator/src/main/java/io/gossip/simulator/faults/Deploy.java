@@ -18,8 +18,8 @@ import java.util.random.RandomGenerator;
  * @param silent whether nothing answers at the address of a process that has left, as with a deleted pod; otherwise its host refuses
  * @param comeback how the successors start
  */
-@Syntax("deploy <hosts> <pause> [silent] [moved|renamed|replaced|swapped]: the nodes leave one after another, and each"
-        + " starts again when it has left; its old address refuses streams, or does not answer (silent)")
+@Syntax("deploy <hosts> <pause> [silent] [moved|renamed|replaced|swapped]: the nodes leave one after another, and"
+        + " each starts again when it has left; a node's old address refuses streams, or with silent does not answer")
 record Deploy(Targets targets, Duration pause, boolean silent, Comeback comeback) implements Fault {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(5);

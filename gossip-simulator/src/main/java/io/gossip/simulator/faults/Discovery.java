@@ -14,8 +14,9 @@ import java.util.random.RandomGenerator;
  *
  * @param answer the answer
  */
-@Syntax("discovery empty|stale|self|partial|changing: a lookup of the seeds returns nothing, an unused address, the"
-        + " node's own, half of them, or something else each time")
+@Syntax("discovery empty|stale|self|partial|changing: a lookup of the seed nodes returns no address (empty), an"
+        + " unused one (stale), the node's own (self), half of the addresses (partial), or another answer each time"
+        + " (changing)")
 public record Discovery(Answer answer) implements Fault {
 
     /** The answer to a lookup. */

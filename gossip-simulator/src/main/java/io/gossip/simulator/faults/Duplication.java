@@ -14,8 +14,8 @@ import java.util.random.RandomGenerator;
  * @param to longest time between them
  * @param links the affected links
  */
-@Syntax("duplicate <share> <least> <most> [links]: packets arrive again after a time between the two; after minutes,"
-        + " this is a replay")
+@Syntax("duplicate <share> <least> <most> [links]: packets arrive a second time, after a delay between the least"
+        + " and the most; a delay of minutes resembles a replay attack")
 public record Duplication(double probability, Duration from, Duration to, Links links) implements Fault {
 
     /**

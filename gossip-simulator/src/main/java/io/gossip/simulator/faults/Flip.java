@@ -16,7 +16,8 @@ import java.util.random.RandomGenerator;
  * @param off time between its end and its next start, above zero
  * @param fault the fault
  */
-@Syntax("flip <on> <off> <fault>: the fault comes and goes, and hits the same hosts each time")
+@Syntax("flip <on> <off> <fault>: the fault is on for the first duration and off for the second, again and again,"
+        + " and hits the same hosts each time")
 public record Flip(Duration on, Duration off, Fault fault) implements Fault {
 
     /**

@@ -15,7 +15,7 @@ import java.util.random.RandomGenerator;
  * @param targets the hosts of the nodes
  * @param nodes number of members they can store, themselves included
  */
-@Syntax("full <hosts> <nodes>: the nodes restart with room for only this many members")
+@Syntax("full <hosts> <nodes>: the nodes restart with a member list that has room for only this many members")
 public record FullTable(Targets targets, int nodes) implements Fault {
 
     /**

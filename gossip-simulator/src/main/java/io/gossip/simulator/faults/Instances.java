@@ -18,8 +18,8 @@ import java.util.random.RandomGenerator;
  * @param count number of instances of each agent
  * @param pause time between two replacements
  */
-@Syntax("instances <hosts> <count> <pause>: the nodes are agents for this many instances, and replace one after each"
-        + " pause; for runs with `catalogs`")
+@Syntax("instances <hosts> <count> <pause>: each of the nodes offers this many instances of other programs, as an"
+        + " agent does, and replaces one of them after each pause; for `chaos --catalogs`")
 record Instances(Targets targets, int count, Duration pause) implements Fault {
 
     Instances {

@@ -14,7 +14,7 @@ import java.util.random.RandomGenerator;
  * @param direction where the clock jumps first
  * @param distance how far
  */
-@Syntax("jump <hosts> ahead|back <time>: the time of day, from which nodes take their turns to probe, jumps this far;"
+@Syntax("jump <hosts> ahead|back <time>: the time of day jumps this far, which shifts the schedule of probes;"
         + " timers are not affected")
 record Jump(Targets targets, Direction direction, Duration distance) implements Fault {
 

@@ -11,7 +11,7 @@ import java.util.random.RandomGenerator;
  * @param targets the hosts of the processes
  * @param silent whether the hosts fail, too; otherwise they refuse connections, as after {@code kill -9}
  */
-@Syntax("kill <hosts> [silent]: the processes are killed, or fail with their hosts (silent), and never start again")
+@Syntax("kill <hosts> [silent]: the processes are killed, and never start again; silent makes their hosts go down too")
 public record Kill(Targets targets, boolean silent) implements Fault {
 
     /**

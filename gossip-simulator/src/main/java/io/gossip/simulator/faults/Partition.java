@@ -18,8 +18,8 @@ import java.util.random.RandomGenerator;
  * @param direction which direction is blocked
  * @param refusing whether new streams are refused, as by a firewall that rejects them; otherwise they get no answer
  */
-@Syntax("partition <hosts> [udp|tcp] [in|out] [refusing]: the hosts are cut off from all others: for packets or"
-        + " streams only, in one direction only, or by a firewall that refuses new streams")
+@Syntax("partition <hosts> [udp|tcp] [in|out] [refusing]: the hosts are cut off from all others; udp or tcp cuts"
+        + " just that protocol, in or out just that direction, and with refusing a firewall refuses new streams")
 public record Partition(Targets targets, Traffic traffic, Direction direction, boolean refusing) implements Fault {
 
     /** What is blocked. */

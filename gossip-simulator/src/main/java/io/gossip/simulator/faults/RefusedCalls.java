@@ -13,7 +13,8 @@ import java.util.random.RandomGenerator;
  *
  * @param targets the called nodes
  */
-@Syntax("calls <hosts>: calls to these nodes are refused, so all other nodes probe them out of turn, running or not")
+@Syntax("calls <hosts>: all other nodes are told that their calls to these hosts were refused, and probe them at"
+        + " once, even if the hosts are healthy")
 public record RefusedCalls(Targets targets) implements Fault {
 
     private static final Duration BETWEEN_CALLS = Duration.ofMillis(100);

@@ -12,7 +12,7 @@ import java.util.random.RandomGenerator;
  * @param probability probability for each segment of a stream, 0 to 1
  * @param links the affected links
  */
-@Syntax("reset <share> [links]: each piece of a stream breaks it with this probability")
+@Syntax("reset <share> [links]: each time that data is sent over a stream, the stream breaks with this probability")
 public record Reset(double probability, Links links) implements Fault {
 
     /**

@@ -12,7 +12,7 @@ import java.util.random.RandomGenerator;
  *
  * @param reach number of neighbours on each side, 1 or more
  */
-@Syntax("ring <reach>: each host reaches only this many neighbours on each side")
+@Syntax("ring <reach>: the hosts form a ring, and each reaches only this many neighbours on each side")
 public record Ring(int reach) implements Fault {
 
     /**

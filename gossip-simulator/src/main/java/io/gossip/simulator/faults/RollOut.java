@@ -23,8 +23,8 @@ import java.util.random.RandomGenerator;
  * @param what the settings that change
  * @param pause time between two nodes
  */
-@Syntax("rollout encryption|label|version <pause>: the nodes leave and start again with new settings, one after"
-        + " another, in as many rounds as the change needs")
+@Syntax("rollout encryption|label|version <pause>: a rolling restart turns encryption on, or changes the label or"
+        + " the protocol version; it is repeated if the change takes several steps")
 public record RollOut(What what, Duration pause) implements Fault {
 
     /** Plenty for a healthy node; others crash after this time. */

@@ -11,7 +11,7 @@ import java.util.random.RandomGenerator;
  *
  * @param targets the affected hosts
  */
-@Syntax("stall <hosts>: nothing is sent or read, while timers run")
+@Syntax("stall <hosts>: the processes neither send nor read anything, but their timers keep running")
 public record Stall(Targets targets) implements Fault {
 
     @Override

@@ -20,7 +20,8 @@ import java.util.random.RandomGenerator;
  * @param least shortest interval
  * @param most longest interval
  */
-@Syntax("starve <hosts> <least> <most>: sockets are read only at such intervals, while timers are on time")
+@Syntax("starve <hosts> <least> <most>: the processes read their sockets at intervals between the least and the"
+        + " most, while their timers are on time")
 public record Starve(Targets targets, Duration least, Duration most) implements Fault {
 
     /**

@@ -16,8 +16,8 @@ import java.util.stream.Collectors;
  * @param targets the hosts
  * @param unnoticed whether the clock of their timers stands still too, as on Linux; otherwise the timers are overdue afterwards
  */
-@Syntax("suspend <hosts> [unnoticed]: the hosts stand still, possibly with the clock of their timers (unnoticed), and"
-        + " what is sent to them is lost")
+@Syntax("suspend <hosts> [unnoticed]: the hosts stand still, and what is sent to them is lost; with unnoticed,"
+        + " their monotonic clocks stop too, so they do not see that time has passed")
 record Suspend(Targets targets, boolean unnoticed) implements Fault {
 
     @Override
