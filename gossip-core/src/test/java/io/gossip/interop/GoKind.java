@@ -56,7 +56,7 @@ enum GoKind {
             }
             return switch (operation) {
                 case STREAM -> "only Java to Go: serf sends no user message over a stream";
-                case PING -> "only Java to Go: the agent has no command for it";
+                case PING -> "only Java to Go: the agent has no command that sends a ping";
                 default -> null;
             };
         }
@@ -65,7 +65,7 @@ enum GoKind {
         @Nullable
         String remark(Setting setting) {
             return setting.protocol() == 1
-                    ? "Java sends version 0 and the agent opens it; the agent, which always speaks protocol 2, sends version 1"
+                    ? "Java encrypts with version 0 and the agent decrypts it; the agent always encrypts with version 1"
                     : null;
         }
     };

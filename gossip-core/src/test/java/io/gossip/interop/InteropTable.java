@@ -17,19 +17,26 @@ final class InteropTable {
     private static final String INTRODUCTION = """
             # Interoperability
 
-            Two tests with real Java and Go nodes write this page, and fail if their results differ from it: `InteropMatrixIT` the tables of memberlist,
-            `SerfMatrixIT` that of Serf. With `-Pall-tests -Dgossip.interop.write=true` they update the page.
+            Gossip's Java nodes can share a cluster with *Go nodes*: programs that use HashiCorp's Go libraries memberlist or Serf. One such program is
+            HashiCorp's `serf` agent, which is what "agent" means on this page. Everything below works in both directions, except where a note says otherwise.
+            Debian's `serf` package does not support labels, so it cannot join a cluster that has one. The manual explains the other [terms](configuration.md#terms).
 
-            In the tables of memberlist, a row is a setting that all nodes share, and a column is what one node does and the other one must notice.
-            **yes**: a Java node did it and a Go node noticed, and the reverse. Each row was run twice, with Java joining Go and Go joining Java. The node
-            that joined is killed, then another one joins and leaves. Before the first deliberate fault, no node rejected any input or logged a warning.
+            Tests with real nodes generate this page, and fail if their results differ from it. `InteropMatrixIT` generates the first two tables, and
+            `SerfMatrixIT` generates the last one. [CONTRIBUTING.md](../CONTRIBUTING.md#build-and-test) has the command that updates the page.
 
-            A node sends a TCP ping when another one does not answer over UDP. To cause that, the test loses all datagrams of the Java node for a while.
+            The first two tables test the memberlist layer with one Java node and one Go node. A row is a setting that both nodes share. A column is something
+            that one node does, or that happens to it. **yes** means that the other node saw the effect, whether it was the Java node or the Go node.
 
-            For a serf agent, meta is a tag, and a user message is a user event, which the agent sends by gossip.
+            * Each row runs twice: once the Java node joins the Go node, and once the reverse. For the last two columns, the test kills the node that has joined,
+              and then lets another node join and leave. Until the test causes its first fault, no node rejected any input or logged a warning.
+            * *Plain* means compressed, but without encryption or a label. *Encryption version 1* is the default, and version 0 is memberlist's older format.
+              In the last row, something in front of the nodes removes the label from incoming messages, as a proxy that routes by label would.
+            * *Meta* is the data that a node announces about itself, and a *user message* is a message from one application to another. For the agent, the test
+              uses a tag as meta, and an event as the user message.
+            * A probe pings a node over UDP, and over TCP if there is no answer. To cause the TCP ping, the test drops all UDP packets of the Java node for a while.
 
-            Two more tests: `GoSerfInteropIT` covers joining, tags, failures and leaving with Serf. `MixedClusterInteropIT` checks that three nodes of each
-            language share a cluster for a minute without suspecting each other.
+            There are two more tests. `GoSerfInteropIT` covers joining, tags, failures and leaving with Serf. `MixedClusterInteropIT` checks that three Java nodes
+            and three Go nodes share a cluster for a minute, and that none suspects another of having failed.
             """;
 
     private final Map<GoKind, String> versions = new EnumMap<>(GoKind.class);

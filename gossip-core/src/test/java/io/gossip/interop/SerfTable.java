@@ -14,14 +14,15 @@ final class SerfTable {
     /** What Java nodes and agents do together; each row has a test in {@link SerfMatrixIT}. */
     enum Row {
         EVENTS("user events in both directions"),
-        QUERIES("queries in both directions, to all members and to those with a name or tag, with acknowledgements"),
-        RELAYS("relayed acknowledgements and answers in both directions, while direct ones are lost"),
-        KEYS("keys installed, used, removed and listed by either side"),
-        ROUND_TRIPS("round-trip times of 10, 30 and 50 ms estimated within 20 % by either side (median)"),
-        SNAPSHOT_OF_AGENT("a Java node continues with the snapshot file of an agent"),
-        SNAPSHOT_OF_JAVA("an agent continues with the snapshot file of a Java node"),
-        NAME_OF_AGENT("a Java node with the name of an agent loses the vote on it"),
-        NAME_OF_JAVA("an agent with the name of a Java node loses the vote on it");
+        QUERIES(
+                "queries in both directions, to all members or to those with a given name or tag, with confirmations of receipt"),
+        RELAYS("other members relay confirmations and answers in both directions, while direct packets are lost"),
+        KEYS("either side adds a key on all members, makes it the one that encrypts, removes it, and lists the keys"),
+        ROUND_TRIPS("either side estimates round-trip times of 10, 30 and 50 ms, with a median error below 20 %"),
+        SNAPSHOT_OF_AGENT("a Java node restarts from the snapshot file of an agent"),
+        SNAPSHOT_OF_JAVA("an agent restarts from the snapshot file of a Java node"),
+        NAME_OF_AGENT("a Java node that takes the name of an agent loses the vote on that name"),
+        NAME_OF_JAVA("an agent that takes the name of a Java node loses the vote on that name");
 
         private final String title;
 
@@ -33,7 +34,8 @@ final class SerfTable {
     private static final String INTRODUCTION = """
 
             Three Java nodes and three agents form an encrypted cluster. They exchange events and queries, change the keys and estimate round-trip times,
-            all at once. Meanwhile no member fails, and none receives anything that it cannot read. Snapshot files and votes have their own clusters.
+            all at once. Meanwhile no member fails, and none receives anything that it cannot read. The last four rows are tested in separate clusters. They concern
+            [snapshot files](operations.md#restarts-without-seeds), and the vote that decides between [two nodes with one name](operations.md#two-instances-with-one-name).
 
             """;
 
