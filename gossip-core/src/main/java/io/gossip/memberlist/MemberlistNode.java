@@ -10,9 +10,8 @@ import io.gossip.memberlist.internal.delegate.PublishedNodes;
 import io.gossip.memberlist.internal.probe.RoundTrip;
 import io.gossip.memberlist.internal.table.MemberEntry;
 import io.gossip.runtime.ConfigurationException;
-import io.gossip.runtime.EventLoop;
 import io.gossip.runtime.Outbox;
-import io.gossip.runtime.Timer;
+import io.gossip.runtime.internal.Wait;
 import io.gossip.wire.Address;
 import io.gossip.wire.Bytes;
 import io.gossip.wire.Message;
@@ -615,46 +614,18 @@ public final class MemberlistNode {
     }
 
     private void announceAndWait(Duration timeout, Runnable done, Consumer<Runnable> announcement) {
-        boolean alone = parts.table.memberCount() <= 1;
+        boolean alone = isAlone();
         long timeoutNanos = (timeout.compareTo(FOREVER) < 0 ? timeout : FOREVER).toNanos();
-        Once once = new Once(done);
-        announcement.accept(once::run);
+        Wait wait = new Wait(environment.loop(), 1, done);
+        announcement.accept(wait::over);
         if (alone) {
-            once.run();
+            wait.over();
         } else {
-            once.runWithin(timeoutNanos, environment.loop());
+            wait.limit(timeoutNanos, () -> {});
         }
     }
 
     private long randomOffset(Duration interval) {
         return interval.isZero() ? 0 : environment.random().nextLong(interval.toNanos());
-    }
-
-    /** Runs a task on the first of several occasions. */
-    private static final class Once {
-        private @Nullable Runnable task;
-        private @Nullable Timer timer;
-
-        Once(Runnable task) {
-            this.task = task;
-        }
-
-        /** Runs the task after this time, unless it has already run. */
-        void runWithin(long nanos, EventLoop loop) {
-            if (task != null) {
-                timer = loop.schedule(nanos, this::run);
-            }
-        }
-
-        void run() {
-            Runnable first = task;
-            task = null;
-            if (timer != null) {
-                timer.cancel();
-            }
-            if (first != null) {
-                first.run();
-            }
-        }
     }
 }

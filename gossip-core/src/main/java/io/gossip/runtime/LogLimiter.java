@@ -2,11 +2,15 @@ package io.gossip.runtime;
 
 import io.gossip.internal.Internal;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.helpers.MessageFormatter;
 
 /**
  * Prevents bad input from flooding the log: allows at most one line per interval for each kind of problem and each
@@ -102,6 +106,25 @@ public final class LogLimiter {
         entries.remove(key);
         entries.put(key, new Entry(now));
         line.accept(suppressed);
+    }
+
+    /**
+     * Writes a warning that ends with the number of suppressed ones, or counts it as suppressed. May change in any release.
+     *
+     * @param logger writes the line
+     * @param kind kind of problem, from a small fixed set
+     * @param peer the peer that caused it
+     * @param format as for the logger
+     * @param arguments may be text of other nodes: each is made {@link Printable}
+     */
+    public void warn(Logger logger, String kind, Object peer, String format, @Nullable Object... arguments) {
+        log(kind, peer, more -> {
+            Object[] shown = Arrays.stream(arguments)
+                    .map(String::valueOf)
+                    .map(Printable::of)
+                    .toArray();
+            logger.warn("{} ({} more like this)", MessageFormatter.basicArrayFormat(format, shown), more);
+        });
     }
 
     private boolean evictExpired(long now) {

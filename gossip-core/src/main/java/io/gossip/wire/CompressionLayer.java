@@ -149,13 +149,10 @@ final class CompressionLayer {
         MsgpackWriter msgpack = new MsgpackWriter(out);
         out.put(TYPE);
         msgpack.writeMapHeader(compressor == null ? 2 : 3);
-        msgpack.writeKey(FIELDS, ALGORITHM);
-        msgpack.writeUnsigned(compressor == null ? ALGORITHM_LZW : ALGORITHM_NAMED);
-        msgpack.writeKey(FIELDS, CONTENT);
-        msgpack.writeBytes(content);
+        msgpack.field(FIELDS, ALGORITHM).writeUnsigned(compressor == null ? ALGORITHM_LZW : ALGORITHM_NAMED);
+        msgpack.field(FIELDS, CONTENT).writeBytes(content);
         if (compressor != null) {
-            msgpack.writeKey(FIELDS, NAME);
-            msgpack.writeString(compressor.name());
+            msgpack.field(FIELDS, NAME).writeString(compressor.name());
         }
     }
 }

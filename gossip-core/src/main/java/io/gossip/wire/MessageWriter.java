@@ -37,8 +37,7 @@ final class MessageWriter {
     }
 
     void versions(FieldNames names, int field, Versions versions) {
-        msgpack.writeKey(names, field);
-        msgpack.writeRawHeader(Versions.LENGTH);
+        msgpack.field(names, field).writeRawHeader(Versions.LENGTH);
         out.put(versions.protocolMin());
         out.put(versions.protocolMax());
         out.put(versions.protocolCurrent());
@@ -71,32 +70,26 @@ final class MessageWriter {
     }
 
     void string(FieldNames names, int field, String value) {
-        msgpack.writeKey(names, field);
-        msgpack.writeString(value);
+        msgpack.field(names, field).writeString(value);
     }
 
     void unsigned(FieldNames names, int field, long value) {
-        msgpack.writeKey(names, field);
-        msgpack.writeUnsigned(value);
+        msgpack.field(names, field).writeUnsigned(value);
     }
 
     void signed(FieldNames names, int field, long value) {
-        msgpack.writeKey(names, field);
-        msgpack.writeSigned(value);
+        msgpack.field(names, field).writeSigned(value);
     }
 
     void bool(FieldNames names, int field, boolean value) {
-        msgpack.writeKey(names, field);
-        msgpack.writeBoolean(value);
+        msgpack.field(names, field).writeBoolean(value);
     }
 
     void bytes(FieldNames names, int field, Bytes value) {
-        msgpack.writeKey(names, field);
-        msgpack.writeBytes(value);
+        msgpack.field(names, field).writeBytes(value);
     }
 
     void bytesOrNil(FieldNames names, int field, Bytes value) {
-        msgpack.writeKey(names, field);
-        msgpack.writeBytesOrNil(value);
+        msgpack.field(names, field).writeBytesOrNil(value);
     }
 }

@@ -199,6 +199,18 @@ public final class MsgpackWriter {
         out.put(key, 0, key.length);
     }
 
+    /**
+     * Like {@link #writeKey}, but lets the value follow in the same statement. May change in any release.
+     *
+     * @param names the fields of the struct
+     * @param index the field
+     * @return this writer
+     */
+    public MsgpackWriter field(FieldNames names, int index) {
+        writeKey(names, index);
+        return this;
+    }
+
     private void writeLength(int length, int format16, int format32) {
         if (length <= 0xFFFF) {
             out.put(format16);

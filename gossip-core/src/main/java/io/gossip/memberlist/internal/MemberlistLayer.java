@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
 
 /** All that the components of Serf may use of memberlist. Only used on the event loop. */
 public interface MemberlistLayer {
@@ -72,10 +73,6 @@ public interface MemberlistLayer {
     /** The receiver of this node's metrics. */
     MemberlistMetrics metrics();
 
-    /**
-     * Adds a warning for operators, in place of an earlier one with the same format.
-     *
-     * @return the text, for the caller's log
-     */
-    String warn(String format, Object... arguments);
+    /** Logs a warning, and lists it for operators in place of an earlier one with the same format. */
+    void warn(Logger log, String format, Object... arguments);
 }

@@ -79,6 +79,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
 
 /** The components of one node, wired to each other and to the transport; {@code MemberlistNode} starts, uses and stops them. */
 public final class NodeParts implements Transport.Handler, MemberlistLayer {
@@ -369,8 +370,8 @@ public final class NodeParts implements Transport.Handler, MemberlistLayer {
     }
 
     @Override
-    public String warn(String format, Object... arguments) {
-        return warnings.add("", format, arguments);
+    public void warn(Logger log, String format, Object... arguments) {
+        warnings.warn(log, "", format, arguments);
     }
 
     @Override

@@ -4,6 +4,7 @@ import io.gossip.memberlist.MemberlistConfig;
 import io.gossip.memberlist.internal.link.StreamClient;
 import io.gossip.runtime.EventLoop;
 import io.gossip.runtime.Timer;
+import io.gossip.runtime.internal.Timers;
 import io.gossip.wire.Bytes;
 import io.gossip.wire.Message;
 import io.gossip.wire.Message.PushPull;
@@ -259,9 +260,7 @@ public final class Downloads {
     public void stop() {
         stopped = true;
         missing.clear();
-        if (nextRetry != null) {
-            nextRetry.cancel();
-        }
+        Timers.cancel(nextRetry);
     }
 
     /** The search for one content. */

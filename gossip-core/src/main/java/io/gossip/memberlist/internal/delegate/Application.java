@@ -13,6 +13,7 @@ import io.gossip.memberlist.internal.delegate.MemberChange.Kind;
 import io.gossip.memberlist.internal.report.BadInput;
 import io.gossip.runtime.EventLoop;
 import io.gossip.runtime.Timer;
+import io.gossip.runtime.internal.Timers;
 import io.gossip.wire.Bytes;
 import io.gossip.wire.Message.Alive;
 import io.gossip.wire.Message.PushPull;
@@ -336,9 +337,7 @@ public final class Application {
         void give(T answer) {
             if (!given) {
                 given = true;
-                if (patience != null) {
-                    patience.cancel();
-                }
+                Timers.cancel(patience);
                 if (!closed) {
                     then.accept(answer);
                 }

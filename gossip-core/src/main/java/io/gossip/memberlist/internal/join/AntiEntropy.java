@@ -17,6 +17,7 @@ import io.gossip.memberlist.internal.table.PushPullInterval;
 import io.gossip.runtime.EventLoop;
 import io.gossip.runtime.Printable;
 import io.gossip.runtime.Timer;
+import io.gossip.runtime.internal.Timers;
 import io.gossip.wire.Address;
 import io.gossip.wire.Bytes;
 import io.gossip.wire.Message;
@@ -139,12 +140,8 @@ public final class AntiEntropy implements MemberTable.Listener {
 
     public void stop() {
         started = false;
-        if (next != null) {
-            next.cancel();
-        }
-        if (early != null) {
-            early.cancel();
-        }
+        Timers.cancel(next);
+        Timers.cancel(early);
     }
 
     /**
@@ -445,15 +442,14 @@ public final class AntiEntropy implements MemberTable.Listener {
                 if (failure == null) {
                     earlyNanos = shortestNanos();
                 } else {
-                    log.warn(
-                            "{}",
-                            warnings.add(
-                                    peer.name,
-                                    "Could not exchange states with '{}': {}. If it stays a member, check that {} can be"
-                                            + " reached over TCP",
-                                    Printable.of(peer.name),
-                                    failure,
-                                    peer.address()));
+                    warnings.warn(
+                            log,
+                            peer.name,
+                            "Could not exchange states with '{}': {}. If it stays a member, check that {} can be"
+                                    + " reached over TCP",
+                            Printable.of(peer.name),
+                            failure,
+                            peer.address());
                     newcomers += missed;
                     earlyNanos = Math.min(
                             2 * earlyNanos, config.streams().pushPullInterval().toNanos());

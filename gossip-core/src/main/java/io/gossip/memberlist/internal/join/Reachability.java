@@ -212,15 +212,14 @@ public final class Reachability implements PendingAcks.Listener, MemberTable.Lis
         Address address = table.self().address();
         if (told == null || !told.equals(address)) {
             told = address;
-            log.warn(
-                    "{}",
-                    warnings.add(
-                            address,
-                            "No other node reaches this one at {}, the address that it announces. Until one does, this node"
-                                    + " sees the others but is not a member. Set gossip.advertise-address"
-                                    + " (GossipBuilder.advertise) to an address at which other machines reach it, and open or"
-                                    + " publish its port for UDP and TCP",
-                            address));
+            warnings.warn(
+                    log,
+                    address,
+                    "No other node reaches this one at {}, the address that it announces. Until one does, this node"
+                            + " sees the others but is not a member. Set gossip.advertise-address"
+                            + " (GossipBuilder.advertise) to an address at which other machines reach it, and open or"
+                            + " publish its port for UDP and TCP",
+                    address);
         }
         own.withdraw();
     }

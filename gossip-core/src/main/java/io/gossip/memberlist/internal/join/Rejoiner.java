@@ -10,6 +10,7 @@ import io.gossip.memberlist.internal.table.MemberEntry;
 import io.gossip.memberlist.internal.table.MemberTable;
 import io.gossip.runtime.EventLoop;
 import io.gossip.runtime.Timer;
+import io.gossip.runtime.internal.Timers;
 import io.gossip.wire.Address;
 import io.gossip.wire.NodeState;
 import java.net.InetSocketAddress;
@@ -220,9 +221,7 @@ public final class Rejoiner implements MemberTable.Listener {
     /** Stops permanently. */
     public void stop() {
         started = false;
-        if (next != null) {
-            next.cancel();
-        }
+        Timers.cancel(next);
     }
 
     /** The reason why this node is alone although it has seeds on other machines, or null. May be called from any thread. */
@@ -473,10 +472,7 @@ public final class Rejoiner implements MemberTable.Listener {
             if (failure != null && mismatched.get() && started && alone() && !rejected && hasWaited()) {
                 rejected = true;
                 informed = true;
-                log.warn(
-                        "{}",
-                        warnings.add(
-                                "", "This node cannot join through {}: {}. {}", Address.of(seed), failure, advice()));
+                warnings.warn(log, "", "This node cannot join through {}: {}. {}", Address.of(seed), failure, advice());
             }
             done.accept(failure);
         });
@@ -551,7 +547,7 @@ public final class Rejoiner implements MemberTable.Listener {
             isolation = "none of the configured seeds " + (rejected ? "accepts it: " : "answers: ")
                     + silentSeeds.values().stream().limit(FAILURES_SHOWN).collect(Collectors.joining("; "));
             if (isNews) {
-                log.warn("{}", warnings.add("", "This node is alone, as {}. {}; still trying", isolation, advice()));
+                warnings.warn(log, "", "This node is alone, as {}. {}; still trying", isolation, advice());
             }
         }
     }

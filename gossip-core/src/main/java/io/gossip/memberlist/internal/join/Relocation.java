@@ -7,6 +7,7 @@ import io.gossip.memberlist.internal.swim.OwnState;
 import io.gossip.memberlist.internal.table.MemberTable;
 import io.gossip.runtime.EventLoop;
 import io.gossip.runtime.Timer;
+import io.gossip.runtime.internal.Timers;
 import io.gossip.wire.Address;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
@@ -82,9 +83,7 @@ public final class Relocation {
 
     public void stop() {
         stopped = true;
-        if (next != null) {
-            next.cancel();
-        }
+        Timers.cancel(next);
     }
 
     private void review() {

@@ -28,13 +28,7 @@ import org.jspecify.annotations.Nullable;
 public final class PacketSender {
 
     /** For packets whose loss is noticed in another way, for example by a missing ack. */
-    public static final Transport.SendListener NO_LISTENER = new Transport.SendListener() {
-        @Override
-        public void sent() {}
-
-        @Override
-        public void failed(Throwable cause) {}
-    };
+    public static final Transport.SendListener NO_LISTENER = whenEnded(() -> {});
 
     /**
      * For a node of which only the address is known. Like memberlist, this node then sends only what every version
@@ -69,6 +63,21 @@ public final class PacketSender {
         this.queues = queues;
         this.metrics = metrics;
         this.packet = new WireOutput(packetSize);
+    }
+
+    /** A listener that does the same whether a packet was sent or has failed. */
+    public static Transport.SendListener whenEnded(Runnable ended) {
+        return new Transport.SendListener() {
+            @Override
+            public void sent() {
+                ended.run();
+            }
+
+            @Override
+            public void failed(Throwable cause) {
+                ended.run();
+            }
+        };
     }
 
     /** The length of the longest message that gossip can carry with the given settings. */

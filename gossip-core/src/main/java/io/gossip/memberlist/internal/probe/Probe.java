@@ -20,6 +20,7 @@ import io.gossip.runtime.EventLoop;
 import io.gossip.runtime.LogLimiter;
 import io.gossip.runtime.Printable;
 import io.gossip.runtime.Timer;
+import io.gossip.runtime.internal.Timers;
 import io.gossip.transport.Transport;
 import io.gossip.wire.Message.Ack;
 import io.gossip.wire.Message.Ping;
@@ -124,17 +125,7 @@ public final class Probe implements PendingAcks.Listener, Transport.SendListener
     private @Nullable Timer tcpTimer;
     private boolean finished;
 
-    private final Transport.SendListener requests = new Transport.SendListener() {
-        @Override
-        public void sent() {
-            requestLeft();
-        }
-
-        @Override
-        public void failed(Throwable cause) {
-            requestLeft();
-        }
-    };
+    private final Transport.SendListener requests = PacketSender.whenEnded(this::requestLeft);
 
     /**
      * Creates a probe without starting it.
@@ -350,15 +341,14 @@ public final class Probe implements PendingAcks.Listener, Transport.SendListener
                     .log(
                             "no UDP",
                             target.name,
-                            suppressed -> log.warn(
-                                    "{}",
-                                    tools.warnings()
-                                            .add(
-                                                    target.name,
-                                                    "'{}' answers over TCP but not over UDP: check that no firewall drops"
-                                                            + " UDP packets to {}",
-                                                    Printable.of(target.name),
-                                                    target.address())));
+                            suppressed -> tools.warnings()
+                                    .warn(
+                                            log,
+                                            target.name,
+                                            "'{}' answers over TCP but not over UDP: check that no firewall drops"
+                                                    + " UDP packets to {}",
+                                            Printable.of(target.name),
+                                            target.address()));
             creditHealth();
             return;
         }
@@ -401,12 +391,8 @@ public final class Probe implements PendingAcks.Listener, Transport.SendListener
         finished = true;
         tools.pendingAcks().remove(sequence);
         inquiry.end();
-        if (timer != null) {
-            timer.cancel();
-        }
-        if (tcpTimer != null) {
-            tcpTimer.cancel();
-        }
+        Timers.cancel(timer);
+        Timers.cancel(tcpTimer);
     }
 
     private EventLoop loop() {

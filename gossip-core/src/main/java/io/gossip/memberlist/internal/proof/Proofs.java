@@ -178,14 +178,13 @@ public final class Proofs {
             obstacle = "its certificate and its tags do not fit into one packet";
         }
         if (!obstacle.isEmpty() && !obstacle.equals(lastObstacle)) {
-            log.warn(
-                    "{}",
-                    warnings.add(
-                            "",
-                            "'{}' runs an earlier release. If it verifies names, it ignores gossip about this node, because {}."
-                                    + " Upgrade all nodes",
-                            Printable.of(reader.name),
-                            obstacle));
+            warnings.warn(
+                    log,
+                    "",
+                    "'{}' runs an earlier release. If it verifies names, it ignores gossip about this node, because {}."
+                            + " Upgrade all nodes",
+                    Printable.of(reader.name),
+                    obstacle);
         }
         lastObstacle = obstacle;
     }

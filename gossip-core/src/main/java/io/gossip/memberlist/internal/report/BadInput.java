@@ -122,7 +122,7 @@ public final class BadInput {
     }
 
     private void warn(Object peer, String format, Object... arguments) {
-        log.warn("{}", warnings.add(peer, format, arguments));
+        warnings.warn(log, peer, format, arguments);
     }
 
     private void count(WireException.Reason reason) {

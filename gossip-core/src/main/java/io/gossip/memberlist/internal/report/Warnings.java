@@ -8,6 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
 import org.slf4j.helpers.MessageFormatter;
 
 /** Remembers the last log messages about problems that operators have to solve, such as a wrong key or a blocked port. */
@@ -27,13 +28,12 @@ public final class Warnings {
     }
 
     /**
-     * Remembers a message. Must be called on the event loop.
+     * Logs a warning, and remembers it. Must be called on the event loop.
      *
      * @param peer what it is about, so that messages about others are kept
      * @param format as for a logger
-     * @return the text for the log
      */
-    public String add(Object peer, String format, @Nullable Object... arguments) {
+    public void warn(Logger log, Object peer, String format, @Nullable Object... arguments) {
         String text = MessageFormatter.arrayFormat(format, arguments).getMessage();
         List<Object> key = List.of(format, peer);
         known.remove(key);
@@ -44,7 +44,7 @@ public final class Warnings {
         List<Warning> lastFirst = new ArrayList<>(known.values());
         Collections.reverse(lastFirst);
         published = List.copyOf(lastFirst);
-        return text;
+        log.warn("{}", text);
     }
 
     /** The last one first. May be called from any thread. */

@@ -9,6 +9,7 @@ import io.gossip.memberlist.internal.table.MemberEntry;
 import io.gossip.memberlist.internal.table.MemberTable;
 import io.gossip.runtime.EventLoop;
 import io.gossip.runtime.Timer;
+import io.gossip.runtime.internal.Timers;
 import io.gossip.wire.Address;
 import io.gossip.wire.Bytes;
 import io.gossip.wire.Message;
@@ -179,9 +180,7 @@ public final class DirectSender {
     /** Drops the packets that wait. */
     public void stop() {
         waiting.clear();
-        if (pause != null) {
-            pause.cancel();
-        }
+        Timers.cancel(pause);
     }
 
     /** The reason why nothing may be sent to an address, or null. With requireNodeNames, the name of its node must be known. */

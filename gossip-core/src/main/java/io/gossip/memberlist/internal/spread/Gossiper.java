@@ -9,6 +9,7 @@ import io.gossip.memberlist.internal.table.MemberEntry;
 import io.gossip.memberlist.internal.table.MemberTable;
 import io.gossip.runtime.EventLoop;
 import io.gossip.runtime.Timer;
+import io.gossip.runtime.internal.Timers;
 import io.gossip.transport.Transport;
 import io.gossip.wire.Message.Ping;
 import io.gossip.wire.NodeState;
@@ -57,17 +58,7 @@ public final class Gossiper {
     private @Nullable Timer nextQueueCheck;
     private boolean stopped;
 
-    private final Transport.SendListener sending = new Transport.SendListener() {
-        @Override
-        public void sent() {
-            packetLeft();
-        }
-
-        @Override
-        public void failed(Throwable cause) {
-            packetLeft();
-        }
-    };
+    private final Transport.SendListener sending = PacketSender.whenEnded(this::packetLeft);
 
     public Gossiper(
             MemberlistConfig config,
@@ -115,9 +106,7 @@ public final class Gossiper {
             nextRound.cancel();
             nextRound = null;
         }
-        if (nextQueueCheck != null) {
-            nextQueueCheck.cancel();
-        }
+        Timers.cancel(nextQueueCheck);
     }
 
     private void round() {
@@ -163,9 +152,7 @@ public final class Gossiper {
         if (stopped || intervalNanos == 0 || fanout == 0 || (nextRound != null && nextRoundAt - at <= 0)) {
             return;
         }
-        if (nextRound != null) {
-            nextRound.cancel();
-        }
+        Timers.cancel(nextRound);
         nextRoundAt = at;
         nextRound = loop.schedule(Math.max(0, at - loop.nanoTime()), this::round);
     }

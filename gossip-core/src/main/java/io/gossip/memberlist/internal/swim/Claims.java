@@ -102,15 +102,14 @@ public final class Claims implements MemberTable.Listener {
         limiter.log(
                 "conflict",
                 owner.name,
-                suppressed -> log.warn(
-                        "{}",
-                        warnings.add(
-                                owner.name,
-                                "Two nodes are named '{}', at {} and {}. While both are alive, each member only knows the"
-                                        + " one that it saw first",
-                                Printable.of(owner.name),
-                                owner.address(),
-                                claim.address())));
+                suppressed -> warnings.warn(
+                        log,
+                        owner.name,
+                        "Two nodes are named '{}', at {} and {}. While both are alive, each member only knows the"
+                                + " one that it saw first",
+                        Printable.of(owner.name),
+                        owner.address(),
+                        claim.address()));
         application.conflict(owner.snapshot(), claim);
     }
 

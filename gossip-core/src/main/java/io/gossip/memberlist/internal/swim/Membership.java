@@ -434,14 +434,13 @@ public final class Membership {
     /** Gossips a message, in place of an earlier one about the same node. */
     void broadcast(String name, Message message, Runnable sent) {
         if (!broadcasts.add(name, message, sent)) {
-            limiter.log(
+            limiter.warn(
+                    log,
                     "too long",
                     name,
-                    suppressed -> log.warn(
-                            "A message about '{}' does not fit into a packet of {} bytes ({} more like this)",
-                            Printable.of(name),
-                            config.gossip().packetSize(),
-                            suppressed));
+                    "A message about '{}' does not fit into a packet of {} bytes",
+                    name,
+                    config.gossip().packetSize());
             sent.run();
         }
     }

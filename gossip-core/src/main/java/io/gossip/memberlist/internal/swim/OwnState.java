@@ -241,16 +241,15 @@ public final class OwnState {
         Address shared = table.self().address();
         if (toldOfTwin == null || !toldOfTwin.equals(shared)) {
             toldOfTwin = shared;
-            log.warn(
-                    "{}",
-                    warnings.add(
-                            shared,
-                            "'{}' announces the same address as this node, {}, as containers on different machines often"
-                                    + " do, so that neither reaches the other. Set gossip.advertise-address"
-                                    + " (GossipBuilder.advertise) of each to the address of its machine, and publish its"
-                                    + " port for UDP and TCP",
-                            Printable.of(twin.name()),
-                            shared));
+            warnings.warn(
+                    log,
+                    shared,
+                    "'{}' announces the same address as this node, {}, as containers on different machines often"
+                            + " do, so that neither reaches the other. Set gossip.advertise-address"
+                            + " (GossipBuilder.advertise) of each to the address of its machine, and publish its"
+                            + " port for UDP and TCP",
+                    Printable.of(twin.name()),
+                    shared);
         }
     }
 
@@ -265,12 +264,11 @@ public final class OwnState {
     private void refute(long accused) {
         if (accused >= Message.MAX_UINT32) {
             // There is no higher incarnation, and continuing from 0 would silence this node permanently.
-            limiter.log(
+            limiter.warn(
+                    log,
                     "incarnation",
                     config.name(),
-                    suppressed -> log.warn(
-                            "Cannot refute an accusation at the highest possible incarnation ({} more like this)",
-                            suppressed));
+                    "Cannot refute an accusation at the highest possible incarnation");
             return;
         }
         incarnation = Math.max(incarnation, accused);

@@ -12,6 +12,7 @@ import io.gossip.memberlist.internal.table.MemberEntry;
 import io.gossip.memberlist.internal.table.MemberTable;
 import io.gossip.runtime.EventLoop;
 import io.gossip.runtime.Timer;
+import io.gossip.runtime.internal.Timers;
 import io.gossip.wire.Address;
 import io.gossip.wire.Message.Ack;
 import io.gossip.wire.Message.IndirectPing;
@@ -223,9 +224,7 @@ public final class RollCall {
         }
 
         private void cancelTimer() {
-            if (timer != null) {
-                timer.cancel();
-            }
+            Timers.cancel(timer);
         }
 
         OpenProbe inspect() {

@@ -154,14 +154,13 @@ final class CatchUp {
             events.failedFor(
                     member,
                     "has confirmed none of the last " + MOST_MISSED + " user events, so it does not get this one");
-            limiter.log(
+            limiter.warn(
+                    log,
                     "missed",
                     member,
-                    more -> log.warn(
-                            "Dropped a user event for {}: it has confirmed none of the last {} ({} more like this)",
-                            Printable.of(member),
-                            MOST_MISSED,
-                            more));
+                    "Dropped a user event for {}: it has confirmed none of the last {}",
+                    member,
+                    MOST_MISSED);
             return;
         }
         missed.all.add(events);
@@ -247,15 +246,14 @@ final class CatchUp {
 
     /** Drops what a member should have confirmed since the first unanswered stream. It may still get later events. */
     private void giveUp(String member, Missed missed, long now) {
-        limiter.log(
+        limiter.warn(
+                log,
                 "unconfirmed",
                 member,
-                more -> log.warn(
-                        "{} has not confirmed user events that were sent {} times: its listeners hang, or its packets get"
-                                + " lost ({} more like this)",
-                        Printable.of(member),
-                        MOST_STREAMS,
-                        more));
+                "{} has not confirmed user events that were sent {} times: its listeners hang, or its packets get"
+                        + " lost",
+                member,
+                MOST_STREAMS);
         int old = 0;
         for (Delivery events : missed.all) {
             if (now - events.sentNanos < MOST_STREAMS * streamLimitNanos) {

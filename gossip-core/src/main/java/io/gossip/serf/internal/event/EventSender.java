@@ -5,6 +5,7 @@ import io.gossip.memberlist.internal.spread.DirectSender;
 import io.gossip.runtime.EventLoop;
 import io.gossip.runtime.LogLimiter;
 import io.gossip.runtime.Timer;
+import io.gossip.runtime.internal.Timers;
 import io.gossip.serf.SerfConfig;
 import io.gossip.serf.internal.member.Audience;
 import io.gossip.serf.internal.member.Members;
@@ -181,9 +182,7 @@ public final class EventSender {
 
     public void close() {
         closed = true;
-        if (check != null) {
-            check.cancel();
-        }
+        Timers.cancel(check);
     }
 
     private void flush() {

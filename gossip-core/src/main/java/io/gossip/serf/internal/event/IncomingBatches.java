@@ -3,6 +3,7 @@ package io.gossip.serf.internal.event;
 import io.gossip.memberlist.internal.spread.DirectSender;
 import io.gossip.runtime.EventLoop;
 import io.gossip.runtime.Timer;
+import io.gossip.runtime.internal.Timers;
 import io.gossip.serf.internal.listener.MessageListeners;
 import io.gossip.serf.internal.member.Audience;
 import io.gossip.serf.internal.member.MemberRow;
@@ -102,9 +103,7 @@ public final class IncomingBatches {
     }
 
     public void close() {
-        if (pause != null) {
-            pause.cancel();
-        }
+        Timers.cancel(pause);
     }
 
     private Waiting decode(Batch batch) throws WireException {

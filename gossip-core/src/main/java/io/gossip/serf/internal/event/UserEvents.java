@@ -1,7 +1,6 @@
 package io.gossip.serf.internal.event;
 
 import io.gossip.runtime.LogLimiter;
-import io.gossip.runtime.Printable;
 import io.gossip.serf.SerfConfig;
 import io.gossip.serf.UserEvent;
 import io.gossip.serf.internal.message.LamportClock;
@@ -128,15 +127,14 @@ public final class UserEvents {
         }
         if (seen.isTooOld(event.time(), clock)) {
             dropped(event);
-            limiter.log(
+            limiter.warn(
+                    log,
                     "old event",
                     "",
-                    more -> log.warn(
-                            "Ignored user event {}: its time {} is too old, the clock is at {} ({} more like this)",
-                            Printable.of(event.name()),
-                            Long.toUnsignedString(event.time()),
-                            Long.toUnsignedString(clock.time()),
-                            more));
+                    "Ignored user event {}: its time {} is too old, the clock is at {}",
+                    event.name(),
+                    Long.toUnsignedString(event.time()),
+                    Long.toUnsignedString(clock.time()));
             return false;
         }
         if (!seen.contains(event.time(), remembered(event)) && !admits.getAsBoolean()) {

@@ -121,13 +121,6 @@ public final class MessageListeners<T> {
 
     private void drop(int queued, String why) {
         dropped.run();
-        limiter.log(
-                why,
-                "",
-                more -> log.warn(
-                        "Dropped a user event or query: {} are waiting, because {} ({} more like this)",
-                        queued,
-                        why,
-                        more));
+        limiter.warn(log, why, "", "Dropped a user event or query: {} are waiting, because {}", queued, why);
     }
 }

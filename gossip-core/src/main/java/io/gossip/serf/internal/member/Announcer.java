@@ -1,14 +1,13 @@
 package io.gossip.serf.internal.member;
 
 import io.gossip.runtime.EventLoop;
-import io.gossip.runtime.Timer;
+import io.gossip.runtime.internal.Wait;
 import io.gossip.serf.SerfConfig;
 import io.gossip.serf.internal.message.Broadcasts;
 import io.gossip.serf.internal.message.JoinIntent;
 import io.gossip.serf.internal.message.LamportClock;
 import io.gossip.serf.internal.message.LeaveIntent;
 import io.gossip.wire.Bytes;
-import java.util.ArrayList;
 import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -89,9 +88,9 @@ public final class Announcer {
             done.run();
             return;
         }
-        Wait wait = new Wait(directly ? 2 : 1, done);
+        Wait wait = new Wait(loop, directly ? 2 : 1, done);
         Bytes message = intent.encode();
-        if (broadcasts.add(Broadcasts.Kind.INTENT, message, wait::wayEnded)) {
+        if (broadcasts.add(Broadcasts.Kind.INTENT, message, wait::partEnded)) {
             wait.limit(
                     timeoutNanos,
                     () -> log.warn("Timed out announcing that {} leaves; some members may not know it yet", name));
@@ -100,48 +99,12 @@ public final class Announcer {
                     if (knownToAll) {
                         wait.limit(confirmedNanos, () -> {});
                     }
-                    wait.wayEnded();
+                    wait.partEnded();
                 });
             }
         } else {
             log.warn("Cannot announce that {} leaves: the name is too long for a packet", name);
             wait.over();
-        }
-    }
-
-    /** Waits until the message has been sent in each of its ways, or until the first of its time limits. */
-    private final class Wait {
-        private final Runnable done;
-        private final List<Timer> limits = new ArrayList<>();
-        private int ways;
-        private boolean over;
-
-        Wait(int ways, Runnable done) {
-            this.ways = ways;
-            this.done = done;
-        }
-
-        void limit(long nanos, Runnable expired) {
-            if (!over) {
-                limits.add(loop.schedule(nanos, () -> {
-                    expired.run();
-                    over();
-                }));
-            }
-        }
-
-        void wayEnded() {
-            if (--ways == 0) {
-                over();
-            }
-        }
-
-        void over() {
-            if (!over) {
-                over = true;
-                limits.forEach(Timer::cancel);
-                done.run();
-            }
         }
     }
 }

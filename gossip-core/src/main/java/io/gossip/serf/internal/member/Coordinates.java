@@ -6,7 +6,6 @@ import io.gossip.memberlist.MemberlistMetrics;
 import io.gossip.memberlist.Node;
 import io.gossip.memberlist.PingDelegate;
 import io.gossip.runtime.LogLimiter;
-import io.gossip.runtime.Printable;
 import io.gossip.wire.Bytes;
 import io.gossip.wire.FieldNames;
 import io.gossip.wire.MsgpackReader;
@@ -100,14 +99,13 @@ public final class Coordinates implements PingDelegate {
             }
         } catch (WireException | IllegalArgumentException malformed) {
             metrics.coordinateRejected();
-            limiter.log(
+            limiter.warn(
+                    log,
                     "coordinate",
                     node.name(),
-                    more -> log.warn(
-                            "Ignored the coordinate of {}: {} ({} more like this)",
-                            Printable.of(node.name()),
-                            malformed.getMessage(),
-                            more));
+                    "Ignored the coordinate of {}: {}",
+                    node.name(),
+                    malformed.getMessage());
         }
     }
 
@@ -128,14 +126,10 @@ public final class Coordinates implements PingDelegate {
         out.put(VERSION);
         MsgpackWriter writer = new MsgpackWriter(out);
         writer.writeMapHeader(4);
-        writer.writeKey(FIELDS, ADJUSTMENT);
-        writer.writeDouble(coordinate.adjustment());
-        writer.writeKey(FIELDS, ERROR);
-        writer.writeDouble(coordinate.error());
-        writer.writeKey(FIELDS, HEIGHT);
-        writer.writeDouble(coordinate.height());
-        writer.writeKey(FIELDS, POINT);
-        writer.writeArrayHeader(Coordinate.DIMENSIONS);
+        writer.field(FIELDS, ADJUSTMENT).writeDouble(coordinate.adjustment());
+        writer.field(FIELDS, ERROR).writeDouble(coordinate.error());
+        writer.field(FIELDS, HEIGHT).writeDouble(coordinate.height());
+        writer.field(FIELDS, POINT).writeArrayHeader(Coordinate.DIMENSIONS);
         for (double value : coordinate.point()) {
             writer.writeDouble(value);
         }

@@ -497,14 +497,8 @@ public final class MemberLifecycle implements EventDelegate {
     private Map<String, String> decodeTags(Node node) {
         return Tags.decode(
                 node.meta(),
-                complaint -> limiter.log(
-                        "tags",
-                        node.name(),
-                        more -> log.warn(
-                                "Member {} has malformed tags: {} ({} more like this)",
-                                Printable.of(node.name()),
-                                complaint,
-                                more)));
+                complaint -> limiter.warn(
+                        log, "tags", node.name(), "Member {} has malformed tags: {}", node.name(), complaint));
     }
 
     private void emit(MemberEvent.Type type, MemberRow row) {

@@ -40,21 +40,12 @@ public record Batch(String from, long number, List<Bytes> messages) implements S
     }
 
     @Override
-    public int type() {
-        return TYPE;
-    }
-
-    @Override
     public void write(WireOutput out) {
-        MsgpackWriter writer = new MsgpackWriter(out);
-        writer.writeMapHeader(3);
-        writer.writeKey(FIELDS, FROM);
-        writer.writeString(from);
-        writer.writeKey(FIELDS, MESSAGES);
-        writer.writeArrayHeader(messages.size());
+        MsgpackWriter writer = SerfMessage.begin(out, TYPE, 3);
+        writer.field(FIELDS, FROM).writeString(from);
+        writer.field(FIELDS, MESSAGES).writeArrayHeader(messages.size());
         messages.forEach(writer::writeBytes);
-        writer.writeKey(FIELDS, 2);
-        writer.writeUnsigned(number);
+        writer.field(FIELDS, 2).writeUnsigned(number);
     }
 
     static Batch read(MsgpackReader reader, int limit) throws WireException {

@@ -23,20 +23,11 @@ public record BatchReceipt(String from, long number, long oldest) implements Ser
     private static final FieldNames FIELDS = FieldNames.inDeclarationOrder("From", "Number", "Oldest");
 
     @Override
-    public int type() {
-        return TYPE;
-    }
-
-    @Override
     public void write(WireOutput out) {
-        MsgpackWriter writer = new MsgpackWriter(out);
-        writer.writeMapHeader(3);
-        writer.writeKey(FIELDS, FROM);
-        writer.writeString(from);
-        writer.writeKey(FIELDS, NUMBER);
-        writer.writeUnsigned(number);
-        writer.writeKey(FIELDS, 2);
-        writer.writeUnsigned(oldest);
+        MsgpackWriter writer = SerfMessage.begin(out, TYPE, 3);
+        writer.field(FIELDS, FROM).writeString(from);
+        writer.field(FIELDS, NUMBER).writeUnsigned(number);
+        writer.field(FIELDS, 2).writeUnsigned(oldest);
     }
 
     static BatchReceipt read(MsgpackReader reader) throws WireException {

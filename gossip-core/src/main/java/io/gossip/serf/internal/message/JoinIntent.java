@@ -22,18 +22,10 @@ public record JoinIntent(long time, String node) implements SerfMessage {
     private static final int NODE = 1;
 
     @Override
-    public int type() {
-        return TYPE;
-    }
-
-    @Override
     public void write(WireOutput out) {
-        MsgpackWriter writer = new MsgpackWriter(out);
-        writer.writeMapHeader(2);
-        writer.writeKey(FIELDS, TIME);
-        writer.writeUnsigned(time);
-        writer.writeKey(FIELDS, NODE);
-        writer.writeString(node);
+        MsgpackWriter writer = SerfMessage.begin(out, TYPE, 2);
+        writer.field(FIELDS, TIME).writeUnsigned(time);
+        writer.field(FIELDS, NODE).writeString(node);
     }
 
     static JoinIntent read(MsgpackReader reader) throws WireException {

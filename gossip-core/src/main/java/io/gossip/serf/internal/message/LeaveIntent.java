@@ -24,20 +24,11 @@ public record LeaveIntent(long time, String node, boolean prune) implements Serf
     private static final int PRUNE = 2;
 
     @Override
-    public int type() {
-        return TYPE;
-    }
-
-    @Override
     public void write(WireOutput out) {
-        MsgpackWriter writer = new MsgpackWriter(out);
-        writer.writeMapHeader(3);
-        writer.writeKey(FIELDS, TIME);
-        writer.writeUnsigned(time);
-        writer.writeKey(FIELDS, NODE);
-        writer.writeString(node);
-        writer.writeKey(FIELDS, PRUNE);
-        writer.writeBoolean(prune);
+        MsgpackWriter writer = SerfMessage.begin(out, TYPE, 3);
+        writer.field(FIELDS, TIME).writeUnsigned(time);
+        writer.field(FIELDS, NODE).writeString(node);
+        writer.field(FIELDS, PRUNE).writeBoolean(prune);
     }
 
     static LeaveIntent read(MsgpackReader reader) throws WireException {

@@ -99,24 +99,18 @@ public record PushPullState(
         out.put(TYPE);
         MsgpackWriter writer = new MsgpackWriter(out);
         writer.writeMapHeader(origin == null ? 6 : 7);
-        writer.writeKey(STATE_FIELDS, EVENT_TIME);
-        writer.writeUnsigned(eventTime);
-        writer.writeKey(STATE_FIELDS, EVENTS);
-        writer.writeArrayHeader(events.size());
+        writer.field(STATE_FIELDS, EVENT_TIME).writeUnsigned(eventTime);
+        writer.field(STATE_FIELDS, EVENTS).writeArrayHeader(events.size());
         events.forEach(slot -> writeEvents(slot, writer));
-        writer.writeKey(STATE_FIELDS, MEMBER_TIME);
-        writer.writeUnsigned(memberTime);
-        writer.writeKey(STATE_FIELDS, LEFT_MEMBERS);
-        writer.writeArrayHeader(leftMembers.size());
+        writer.field(STATE_FIELDS, MEMBER_TIME).writeUnsigned(memberTime);
+        writer.field(STATE_FIELDS, LEFT_MEMBERS).writeArrayHeader(leftMembers.size());
         leftMembers.forEach(writer::writeString);
         if (origin != null) {
             writer.writeKey(STATE_FIELDS, ORIGIN);
             writeOrigin(origin, writer);
         }
-        writer.writeKey(STATE_FIELDS, QUERY_TIME);
-        writer.writeUnsigned(queryTime);
-        writer.writeKey(STATE_FIELDS, STATUS_TIMES);
-        writer.writeMapHeader(statusTimes.size());
+        writer.field(STATE_FIELDS, QUERY_TIME).writeUnsigned(queryTime);
+        writer.field(STATE_FIELDS, STATUS_TIMES).writeMapHeader(statusTimes.size());
         statusTimes.forEach((name, time) -> {
             writer.writeString(name);
             writer.writeUnsigned(time);
@@ -158,14 +152,10 @@ public record PushPullState(
 
     private static void writeOrigin(Origin origin, MsgpackWriter writer) {
         writer.writeMapHeader(4);
-        writer.writeKey(ORIGIN_FIELDS, ADDRESS);
-        writer.writeString(origin.address());
-        writer.writeKey(ORIGIN_FIELDS, CLUSTER);
-        writer.writeUnsigned(origin.cluster());
-        writer.writeKey(ORIGIN_FIELDS, NODE);
-        writer.writeString(origin.node());
-        writer.writeKey(ORIGIN_FIELDS, SECONDS);
-        writer.writeUnsigned(origin.seconds());
+        writer.field(ORIGIN_FIELDS, ADDRESS).writeString(origin.address());
+        writer.field(ORIGIN_FIELDS, CLUSTER).writeUnsigned(origin.cluster());
+        writer.field(ORIGIN_FIELDS, NODE).writeString(origin.node());
+        writer.field(ORIGIN_FIELDS, SECONDS).writeUnsigned(origin.seconds());
     }
 
     private static Origin readOrigin(MsgpackReader reader) throws WireException {
@@ -206,17 +196,13 @@ public record PushPullState(
 
     private static void writeEvents(Events slot, MsgpackWriter writer) {
         writer.writeMapHeader(2);
-        writer.writeKey(SLOT_FIELDS, SLOT_EVENTS);
-        writer.writeArrayHeader(slot.events().size());
+        writer.field(SLOT_FIELDS, SLOT_EVENTS).writeArrayHeader(slot.events().size());
         for (Event event : slot.events()) {
             writer.writeMapHeader(2);
-            writer.writeKey(EVENT_FIELDS, NAME);
-            writer.writeString(event.name());
-            writer.writeKey(EVENT_FIELDS, PAYLOAD);
-            writer.writeBytesOrNil(event.payload());
+            writer.field(EVENT_FIELDS, NAME).writeString(event.name());
+            writer.field(EVENT_FIELDS, PAYLOAD).writeBytesOrNil(event.payload());
         }
-        writer.writeKey(SLOT_FIELDS, SLOT_TIME);
-        writer.writeUnsigned(slot.time());
+        writer.field(SLOT_FIELDS, SLOT_TIME).writeUnsigned(slot.time());
     }
 
     /** Go sends every slot of its ring, and most of them are empty. */

@@ -66,10 +66,8 @@ public record QueryFilter(List<Set<String>> nodes, List<TagMatches> tags) {
             out.put(TAG);
             MsgpackWriter writer = new MsgpackWriter(out);
             writer.writeMapHeader(2);
-            writer.writeKey(TAG_FIELDS, EXPRESSION);
-            writer.writeString(expression);
-            writer.writeKey(TAG_FIELDS, NAME);
-            writer.writeString(tag);
+            writer.field(TAG_FIELDS, EXPRESSION).writeString(expression);
+            writer.field(TAG_FIELDS, NAME).writeString(tag);
             filters.add(out.toBytes());
         });
         return filters;

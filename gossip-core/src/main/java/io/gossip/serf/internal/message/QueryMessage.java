@@ -86,16 +86,9 @@ public record QueryMessage(
     }
 
     @Override
-    public int type() {
-        return TYPE;
-    }
-
-    @Override
     public void write(WireOutput out) {
-        MsgpackWriter writer = new MsgpackWriter(out);
-        writer.writeMapHeader(11);
-        writer.writeKey(FIELDS, IP);
-        writer.writeBytesOrNil(ip);
+        MsgpackWriter writer = SerfMessage.begin(out, TYPE, 11);
+        writer.field(FIELDS, IP).writeBytesOrNil(ip);
         writer.writeKey(FIELDS, FILTERS);
         if (filters.isEmpty()) {
             writer.writeNil();
@@ -103,24 +96,15 @@ public record QueryMessage(
             writer.writeArrayHeader(filters.size());
             filters.forEach(writer::writeBytes);
         }
-        writer.writeKey(FIELDS, FLAGS);
-        writer.writeUnsigned(flags);
-        writer.writeKey(FIELDS, ID);
-        writer.writeUnsigned(id);
-        writer.writeKey(FIELDS, TIME);
-        writer.writeUnsigned(time);
-        writer.writeKey(FIELDS, NAME);
-        writer.writeString(name);
-        writer.writeKey(FIELDS, PAYLOAD);
-        writer.writeBytesOrNil(payload);
-        writer.writeKey(FIELDS, PORT);
-        writer.writeUnsigned(port);
-        writer.writeKey(FIELDS, RELAY_FACTOR);
-        writer.writeUnsigned(relayFactor);
-        writer.writeKey(FIELDS, SOURCE_NODE);
-        writer.writeString(sourceNode);
-        writer.writeKey(FIELDS, TIMEOUT);
-        writer.writeSigned(timeoutNanos);
+        writer.field(FIELDS, FLAGS).writeUnsigned(flags);
+        writer.field(FIELDS, ID).writeUnsigned(id);
+        writer.field(FIELDS, TIME).writeUnsigned(time);
+        writer.field(FIELDS, NAME).writeString(name);
+        writer.field(FIELDS, PAYLOAD).writeBytesOrNil(payload);
+        writer.field(FIELDS, PORT).writeUnsigned(port);
+        writer.field(FIELDS, RELAY_FACTOR).writeUnsigned(relayFactor);
+        writer.field(FIELDS, SOURCE_NODE).writeString(sourceNode);
+        writer.field(FIELDS, TIMEOUT).writeSigned(timeoutNanos);
     }
 
     static QueryMessage read(MsgpackReader reader, int limit) throws WireException {

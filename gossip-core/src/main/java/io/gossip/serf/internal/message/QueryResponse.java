@@ -41,24 +41,13 @@ public record QueryResponse(long time, long id, String from, long flags, Bytes p
     }
 
     @Override
-    public int type() {
-        return TYPE;
-    }
-
-    @Override
     public void write(WireOutput out) {
-        MsgpackWriter writer = new MsgpackWriter(out);
-        writer.writeMapHeader(5);
-        writer.writeKey(FIELDS, FLAGS);
-        writer.writeUnsigned(flags);
-        writer.writeKey(FIELDS, FROM);
-        writer.writeString(from);
-        writer.writeKey(FIELDS, ID);
-        writer.writeUnsigned(id);
-        writer.writeKey(FIELDS, TIME);
-        writer.writeUnsigned(time);
-        writer.writeKey(FIELDS, PAYLOAD);
-        writer.writeBytesOrNil(payload);
+        MsgpackWriter writer = SerfMessage.begin(out, TYPE, 5);
+        writer.field(FIELDS, FLAGS).writeUnsigned(flags);
+        writer.field(FIELDS, FROM).writeString(from);
+        writer.field(FIELDS, ID).writeUnsigned(id);
+        writer.field(FIELDS, TIME).writeUnsigned(time);
+        writer.field(FIELDS, PAYLOAD).writeBytesOrNil(payload);
     }
 
     static QueryResponse read(MsgpackReader reader, int limit) throws WireException {

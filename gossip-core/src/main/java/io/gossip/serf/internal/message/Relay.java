@@ -32,24 +32,13 @@ public record Relay(Bytes ip, int port, String node, Bytes message) implements S
     private static final FieldNames ADDRESS_FIELDS = FieldNames.inDeclarationOrder("IP", "Port", "Zone");
 
     @Override
-    public int type() {
-        return TYPE;
-    }
-
-    @Override
     public void write(WireOutput out) {
-        MsgpackWriter writer = new MsgpackWriter(out);
-        writer.writeMapHeader(2);
-        writer.writeKey(FIELDS, ADDRESS);
-        writer.writeMapHeader(3);
-        writer.writeKey(ADDRESS_FIELDS, IP);
-        writer.writeBytesOrNil(ip);
-        writer.writeKey(ADDRESS_FIELDS, PORT);
-        writer.writeSigned(port);
-        writer.writeKey(ADDRESS_FIELDS, ZONE);
-        writer.writeString("");
-        writer.writeKey(FIELDS, NODE);
-        writer.writeString(node);
+        MsgpackWriter writer = SerfMessage.begin(out, TYPE, 2);
+        writer.field(FIELDS, ADDRESS).writeMapHeader(3);
+        writer.field(ADDRESS_FIELDS, IP).writeBytesOrNil(ip);
+        writer.field(ADDRESS_FIELDS, PORT).writeSigned(port);
+        writer.field(ADDRESS_FIELDS, ZONE).writeString("");
+        writer.field(FIELDS, NODE).writeString(node);
         out.put(message);
     }
 

@@ -2,6 +2,7 @@ package io.gossip.serf.internal.message;
 
 import io.gossip.wire.Bytes;
 import io.gossip.wire.MsgpackReader;
+import io.gossip.wire.MsgpackWriter;
 import io.gossip.wire.WireException;
 import io.gossip.wire.WireException.Reason;
 import io.gossip.wire.WireLimits;
@@ -28,16 +29,12 @@ public sealed interface SerfMessage
     /** Most bytes of a node's name. */
     int MAX_NAME = WireLimits.DEFAULTS.nameBytes();
 
-    /** The first byte. */
-    int type();
-
-    /** Appends the body: all fields, sorted by name, as Go does. */
+    /** Appends the type byte and the body: all fields, sorted by name, as Go does. */
     void write(WireOutput out);
 
     /** Encodes this message, including its type byte. */
     default Bytes encode() {
         WireOutput out = new WireOutput(128);
-        out.put(type());
         write(out);
         return out.toBytes();
     }
@@ -64,6 +61,14 @@ public sealed interface SerfMessage
             case VersionMessage.REQUEST, VersionMessage.ANSWER -> VersionMessage.read(message.at(0), reader, limit);
             default -> throw new WireException(Reason.UNKNOWN_TYPE, "unknown type " + (message.at(0) & 0xFF));
         };
+    }
+
+    /** Writes the type byte, and the start of a body with this many fields. */
+    static MsgpackWriter begin(WireOutput out, int type, int fields) {
+        out.put(type);
+        MsgpackWriter writer = new MsgpackWriter(out);
+        writer.writeMapHeader(fields);
+        return writer;
     }
 
     /** Reads a Lamport time. */

@@ -33,22 +33,12 @@ public record UserEventMessage(long time, String name, Bytes payload, boolean co
     }
 
     @Override
-    public int type() {
-        return TYPE;
-    }
-
-    @Override
     public void write(WireOutput out) {
-        MsgpackWriter writer = new MsgpackWriter(out);
-        writer.writeMapHeader(4);
-        writer.writeKey(FIELDS, COALESCE);
-        writer.writeBoolean(coalesce);
-        writer.writeKey(FIELDS, TIME);
-        writer.writeUnsigned(time);
-        writer.writeKey(FIELDS, NAME);
-        writer.writeString(name);
-        writer.writeKey(FIELDS, PAYLOAD);
-        writer.writeBytesOrNil(payload);
+        MsgpackWriter writer = SerfMessage.begin(out, TYPE, 4);
+        writer.field(FIELDS, COALESCE).writeBoolean(coalesce);
+        writer.field(FIELDS, TIME).writeUnsigned(time);
+        writer.field(FIELDS, NAME).writeString(name);
+        writer.field(FIELDS, PAYLOAD).writeBytesOrNil(payload);
     }
 
     static UserEventMessage read(MsgpackReader reader, int limit) throws WireException {

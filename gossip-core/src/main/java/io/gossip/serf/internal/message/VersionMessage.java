@@ -52,21 +52,14 @@ public record VersionMessage(int type, String from, Version.Id version, Bytes ba
 
     @Override
     public void write(WireOutput out) {
-        MsgpackWriter writer = new MsgpackWriter(out);
-        writer.writeMapHeader(6);
-        writer.writeKey(FIELDS, BASE);
-        writer.writeBytes(base);
-        writer.writeKey(FIELDS, FROM);
-        writer.writeString(from);
-        writer.writeKey(FIELDS, OWNER);
-        writer.writeString(version.owner());
-        writer.writeKey(FIELDS, PAGES);
-        writer.writeArrayHeader(pages.size());
+        MsgpackWriter writer = SerfMessage.begin(out, type, 6);
+        writer.field(FIELDS, BASE).writeBytes(base);
+        writer.field(FIELDS, FROM).writeString(from);
+        writer.field(FIELDS, OWNER).writeString(version.owner());
+        writer.field(FIELDS, PAGES).writeArrayHeader(pages.size());
         pages.forEach(writer::writeBytes);
-        writer.writeKey(FIELDS, ROOT);
-        writer.writeBytes(version.root());
-        writer.writeKey(FIELDS, TAG);
-        writer.writeString(version.kind().tag());
+        writer.field(FIELDS, ROOT).writeBytes(version.root());
+        writer.field(FIELDS, TAG).writeString(version.kind().tag());
     }
 
     static VersionMessage read(int type, MsgpackReader reader, int limit) throws WireException {

@@ -161,8 +161,7 @@ public final class KeyQueries {
         out.put(REQUEST);
         MsgpackWriter writer = new MsgpackWriter(out);
         writer.writeMapHeader(1);
-        writer.writeKey(REQUEST_FIELDS, 0);
-        writer.writeBytes(key);
+        writer.field(REQUEST_FIELDS, 0).writeBytes(key);
         return out.toBytes();
     }
 
@@ -188,12 +187,9 @@ public final class KeyQueries {
             writer.writeArrayHeader(answer.keys.size());
             answer.keys.forEach(writer::writeString);
         }
-        writer.writeKey(ANSWER_FIELDS, MESSAGE);
-        writer.writeString(answer.message);
-        writer.writeKey(ANSWER_FIELDS, PRIMARY);
-        writer.writeString(answer.keys.isEmpty() ? "" : answer.keys.get(0));
-        writer.writeKey(ANSWER_FIELDS, RESULT);
-        writer.writeBoolean(answer.succeeded);
+        writer.field(ANSWER_FIELDS, MESSAGE).writeString(answer.message);
+        writer.field(ANSWER_FIELDS, PRIMARY).writeString(answer.keys.isEmpty() ? "" : answer.keys.get(0));
+        writer.field(ANSWER_FIELDS, RESULT).writeBoolean(answer.succeeded);
         return out.toBytes();
     }
 

@@ -102,13 +102,13 @@ public final class Mergers {
         if (query.name().equals(QUERY) && isPast(logsFrom)) {
             logsFrom = loop.nanoTime() + WINDOW.toNanos();
             tellsFrom = logsFrom;
-            String warning = memberlist.warn(
+            memberlist.warn(
+                    log,
                     "Two clusters that did not know each other have merged: '{}' met the other one at {}. Calls can"
                             + " now cross between them. If they should stay apart, restart one of them with a label"
                             + " of its own",
                     Printable.of(query.sourceNode()),
                     Printable.of(new String(query.payload().toArray(), StandardCharsets.UTF_8)));
-            log.warn("{}", warning);
         }
     }
 

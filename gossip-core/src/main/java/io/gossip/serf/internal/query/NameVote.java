@@ -181,14 +181,10 @@ public final class NameVote implements ConflictDelegate {
             return out.toBytes();
         }
         writer.writeMapHeader(4);
-        writer.writeKey(FIELDS, IP);
-        writer.writeBytes(member.node().address().ip());
-        writer.writeKey(FIELDS, NAME);
-        writer.writeString(member.name);
-        writer.writeKey(FIELDS, PORT);
-        writer.writeUnsigned(member.node().address().port());
-        writer.writeKey(FIELDS, STATUS);
-        writer.writeSigned(number(member.status()));
+        writer.field(FIELDS, IP).writeBytes(member.node().address().ip());
+        writer.field(FIELDS, NAME).writeString(member.name);
+        writer.field(FIELDS, PORT).writeUnsigned(member.node().address().port());
+        writer.field(FIELDS, STATUS).writeSigned(number(member.status()));
         return out.toBytes();
     }
 

@@ -3,7 +3,6 @@ package io.gossip.serf.internal.query;
 import io.gossip.memberlist.internal.MemberlistLayer;
 import io.gossip.memberlist.internal.spread.DirectSender;
 import io.gossip.runtime.LogLimiter;
-import io.gossip.runtime.Printable;
 import io.gossip.serf.Query;
 import io.gossip.serf.QueryResult;
 import io.gossip.serf.SerfConfig;
@@ -181,14 +180,7 @@ public final class OutgoingQueries {
         String refusal = memberlist.direct().send(Address.of(query.ip(), query.port()), response);
         if (refusal != null) {
             // Most handlers ignore the future of their answer.
-            limiter.log(
-                    "answer",
-                    "",
-                    more -> log.warn(
-                            "Cannot answer query '{}': {} ({} more like this)",
-                            Printable.of(query.name()),
-                            refusal,
-                            more));
+            limiter.warn(log, "answer", "", "Cannot answer query '{}': {}", query.name(), refusal);
             throw new IllegalArgumentException("Cannot answer query '" + query.name() + "': " + refusal);
         }
         relay(query, response);

@@ -2,6 +2,7 @@ package io.gossip.serf.internal.query;
 
 import io.gossip.runtime.EventLoop;
 import io.gossip.runtime.Timer;
+import io.gossip.runtime.internal.Timers;
 import io.gossip.serf.QueryResult;
 import io.gossip.serf.internal.message.QueryMessage;
 import io.gossip.serf.internal.message.QueryResponse;
@@ -40,9 +41,7 @@ public final class PendingQueries {
         }
 
         void cancel() {
-            if (timeout != null) {
-                timeout.cancel();
-            }
+            Timers.cancel(timeout);
         }
 
         void end() {

@@ -1,7 +1,6 @@
 package io.gossip.serf.internal.query;
 
 import io.gossip.runtime.LogLimiter;
-import io.gossip.runtime.Printable;
 import io.gossip.serf.internal.member.MemberRow;
 import io.gossip.serf.internal.member.Members;
 import io.gossip.serf.internal.message.LamportClock;
@@ -89,15 +88,14 @@ public final class Queries {
             return false;
         }
         if (seen.isTooOld(query.time(), clock)) {
-            limiter.log(
+            limiter.warn(
+                    log,
                     "old query",
                     "",
-                    more -> log.warn(
-                            "Ignored query {}: its time {} is too old, the clock is at {} ({} more like this)",
-                            Printable.of(query.name()),
-                            Long.toUnsignedString(query.time()),
-                            Long.toUnsignedString(clock.time()),
-                            more));
+                    "Ignored query {}: its time {} is too old, the clock is at {}",
+                    query.name(),
+                    Long.toUnsignedString(query.time()),
+                    Long.toUnsignedString(clock.time()));
             return false;
         }
         if (!seen.add(query.time(), query.id())) {
@@ -123,14 +121,7 @@ public final class Queries {
         try {
             return self != null && QueryFilter.decode(query.filters()).matches(selfName, self.tags());
         } catch (WireException malformed) {
-            limiter.log(
-                    "query filter",
-                    "",
-                    more -> log.warn(
-                            "Ignored query {}: {} ({} more like this)",
-                            Printable.of(query.name()),
-                            malformed.getMessage(),
-                            more));
+            limiter.warn(log, "query filter", "", "Ignored query {}: {}", query.name(), malformed.getMessage());
             return false;
         }
     }

@@ -243,18 +243,12 @@ public final class Views {
         WireOutput out = new WireOutput(80);
         MsgpackWriter writer = new MsgpackWriter(out);
         writer.writeMapHeader(6);
-        writer.writeKey(FIELDS, AGE);
-        writer.writeSigned(view.ageMillis);
-        writer.writeKey(FIELDS, DIGEST);
-        writer.writeSigned(view.digest);
-        writer.writeKey(FIELDS, GONE);
-        writer.writeBoolean(view.gone);
-        writer.writeKey(FIELDS, HEALTH);
-        writer.writeSigned(view.health);
-        writer.writeKey(FIELDS, INCARNATION);
-        writer.writeSigned(view.incarnation);
-        writer.writeKey(FIELDS, MEMBERS);
-        writer.writeSigned(view.members);
+        writer.field(FIELDS, AGE).writeSigned(view.ageMillis);
+        writer.field(FIELDS, DIGEST).writeSigned(view.digest);
+        writer.field(FIELDS, GONE).writeBoolean(view.gone);
+        writer.field(FIELDS, HEALTH).writeSigned(view.health);
+        writer.field(FIELDS, INCARNATION).writeSigned(view.incarnation);
+        writer.field(FIELDS, MEMBERS).writeSigned(view.members);
         return out.toBytes();
     }
 

@@ -1,6 +1,7 @@
 package io.gossip.memberlist.internal.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.slf4j.helpers.NOPLogger.NOP_LOGGER;
 
 import io.gossip.memberlist.Warning;
 import io.gossip.virtual.VirtualTime;
@@ -14,10 +15,10 @@ class WarningsTest {
 
     @Test
     void aRepeatedWarningReplacesTheEarlierOne() {
-        assertThat(warnings.add("b", "'{}' does not answer for {} s", "b", 1)).isEqualTo("'b' does not answer for 1 s");
-        warnings.add("c", "'{}' does not answer for {} s", "c", 1);
+        warnings.warn(NOP_LOGGER, "b", "'{}' does not answer for {} s", "b", 1);
+        warnings.warn(NOP_LOGGER, "c", "'{}' does not answer for {} s", "c", 1);
         time.advance(Duration.ofSeconds(1));
-        warnings.add("b", "'{}' does not answer for {} s", "b", 2);
+        warnings.warn(NOP_LOGGER, "b", "'{}' does not answer for {} s", "b", 2);
 
         assertThat(warnings.last())
                 .extracting(Warning::text)
@@ -29,7 +30,7 @@ class WarningsTest {
     @Test
     void onlyTheLastTwentyAreKept() {
         for (int peer = 0; peer < 30; peer++) {
-            warnings.add(peer, "{}", peer);
+            warnings.warn(NOP_LOGGER, peer, "{}", peer);
         }
         assertThat(warnings.last())
                 .hasSize(20)
