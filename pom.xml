@@ -57,6 +57,8 @@
 
         <javac.lint>-Xlint:all,-processing,-serial</javac.lint>
         <errorprone.flags>-XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/target/generated-(test-)?sources/.*</errorprone.flags>
+        <!-- Checking the tests too takes two minutes, so it needs -Pall-tests or an empty value. -->
+        <errorprone.test.flags>-XepDisableAllChecks</errorprone.test.flags>
         <nullaway.flags>-Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true</nullaway.flags>
 
         <!--
@@ -193,7 +195,7 @@
                     <version>3.5.0</version>
                 </plugin>
                 <!--
-                    Every compilation runs Error Prone; main sources also NullAway, over @NullMarked packages.
+                    Main sources are checked by Error Prone, and by NullAway in @NullMarked packages.
                     A module adds processors or arguments by appending:
                     <annotationProcessorPaths combine.children="append">, <compilerArgs combine.children="append">.
                     The javac packages that Error Prone opens are in .mvn/jvm.config.
@@ -228,7 +230,7 @@
                                 <compilerArgs combine.children="append">
                                     <arg>${doclint}</arg>
                                     <!-- These are public only for other packages of ours, so Javadoc need not repeat their signatures. -->
-                                    <arg>-Xdoclint/package:-io.gossip.internal.*,-io.gossip.memberlist.internal,-io.gossip.memberlist.internal.*,-io.gossip.serf.internal.*,-io.gossip.spring.boot.internal,-io.gossip.spring.boot.loadbalancer.internal,-io.gossip.spring.boot.loadbalancer.internal.*</arg>
+                                    <arg>-Xdoclint/package:-io.gossip.internal.*,-io.gossip.memberlist.internal,-io.gossip.memberlist.internal.*,-io.gossip.runtime.internal,-io.gossip.serf.internal,-io.gossip.serf.internal.*,-io.gossip.spring.boot.internal,-io.gossip.spring.boot.loadbalancer.internal,-io.gossip.spring.boot.loadbalancer.internal.*</arg>
                                     <arg>-Xplugin:ErrorProne ${errorprone.flags} ${nullaway.flags}</arg>
                                 </compilerArgs>
                             </configuration>
@@ -237,7 +239,7 @@
                             <id>default-testCompile</id>
                             <configuration>
                                 <compilerArgs combine.children="append">
-                                    <arg>-Xplugin:ErrorProne ${errorprone.flags} -XepCompilingTestOnlyCode -Xep:NullAway:OFF -Xep:FutureReturnValueIgnored:OFF</arg>
+                                    <arg>-Xplugin:ErrorProne ${errorprone.flags} ${errorprone.test.flags} -XepCompilingTestOnlyCode -Xep:NullAway:OFF -Xep:FutureReturnValueIgnored:OFF</arg>
                                 </compilerArgs>
                             </configuration>
                         </execution>
@@ -411,11 +413,12 @@
     </build>
 
     <profiles>
-        <!-- The tests tagged as slow, too, as in CI. -->
+        <!-- Adds the tests tagged as slow, and Error Prone for the sources of tests, as in CI. -->
         <profile>
             <id>all-tests</id>
             <properties>
                 <excluded.tests>none</excluded.tests>
+                <errorprone.test.flags />
             </properties>
         </profile>
         <!-- For release/cut: sources, POMs without the settings of this build, and none of the checks that CI has made. -->

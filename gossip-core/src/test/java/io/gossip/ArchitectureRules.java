@@ -107,8 +107,7 @@ final class ArchitectureRules {
             "Serf",
             "SerfNode",
             "SerfDelegate",
-            "ClusterKeys",
-            "ReceivedQuery");
+            "ClusterKeys");
 
     private static final String ROOT = "io.gossip";
 

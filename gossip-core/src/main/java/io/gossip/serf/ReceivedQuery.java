@@ -1,6 +1,5 @@
 package io.gossip.serf;
 
-import io.gossip.serf.internal.message.QueryMessage;
 import io.gossip.wire.Bytes;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -19,12 +18,17 @@ public final class ReceivedQuery {
     private final Function<Bytes, CompletableFuture<Void>> answer;
     private final AtomicBoolean answered = new AtomicBoolean();
 
-    ReceivedQuery(QueryMessage message, LongSupplier nanoTime, Function<Bytes, CompletableFuture<Void>> answer) {
-        this.name = message.name();
-        this.payload = message.payload();
-        this.from = message.sourceNode();
-        this.deadlineNanos =
-                nanoTime.getAsLong() + Math.min(Math.max(0, message.timeoutNanos()), Query.LONGEST.toNanos());
+    ReceivedQuery(
+            String name,
+            Bytes payload,
+            String from,
+            long timeoutNanos,
+            LongSupplier nanoTime,
+            Function<Bytes, CompletableFuture<Void>> answer) {
+        this.name = name;
+        this.payload = payload;
+        this.from = from;
+        this.deadlineNanos = nanoTime.getAsLong() + Math.min(Math.max(0, timeoutNanos), Query.LONGEST.toNanos());
         this.nanoTime = nanoTime;
         this.answer = answer;
     }

@@ -161,7 +161,10 @@ public final class Serf implements AutoCloseable {
 
         private void ask(QueryMessage query) {
             listeners.queries.accept(new ReceivedQuery(
-                    query,
+                    query.name(),
+                    query.payload(),
+                    query.sourceNode(),
+                    query.timeoutNanos(),
                     loop::nanoTime,
                     data -> inbox.submit(promise -> {
                         node.queries().answer(query, data);

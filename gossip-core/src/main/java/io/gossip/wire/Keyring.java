@@ -26,15 +26,15 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Keyring {
 
-    private static final Ring EMPTY = new Ring(List.of(), List.of(), List.of());
+    private static final Keys EMPTY = new Keys(List.of(), List.of(), List.of());
 
-    private final AtomicReference<Ring> current = new AtomicReference<>(EMPTY);
+    private final AtomicReference<Keys> current = new AtomicReference<>(EMPTY);
 
     /** The configured keys in order, the packet keys in order, and all of them in the form that the cipher needs. */
-    private record Ring(List<Bytes> keys, List<Bytes> packetKeys, List<SecretKeySpec> secretKeys) {
+    private record Keys(List<Bytes> keys, List<Bytes> packetKeys, List<SecretKeySpec> secretKeys) {
 
-        static Ring of(List<Bytes> keys, List<Bytes> packetKeys) {
-            return new Ring(
+        static Keys of(List<Bytes> keys, List<Bytes> packetKeys) {
+            return new Keys(
                     List.copyOf(keys),
                     List.copyOf(packetKeys),
                     Stream.concat(keys.stream(), packetKeys.stream())
@@ -140,7 +140,7 @@ public final class Keyring {
      * @param packetKeys keys of 16, 24 or 32 bytes; the first one encrypts if no key is configured
      */
     public void packetKeys(List<Bytes> packetKeys) {
-        current.updateAndGet(ring -> ring.packetKeys.equals(packetKeys) ? ring : Ring.of(ring.keys, packetKeys));
+        current.updateAndGet(ring -> ring.packetKeys.equals(packetKeys) ? ring : Keys.of(ring.keys, packetKeys));
     }
 
     /**
@@ -168,7 +168,7 @@ public final class Keyring {
      * @return the key, or null if encryption is disabled
      */
     public @Nullable Bytes encrypting() {
-        Ring ring = ring();
+        Keys ring = ring();
         List<Bytes> keys = ring.keys.isEmpty() ? ring.packetKeys : ring.keys;
         return keys.isEmpty() ? null : keys.get(0);
     }
@@ -187,14 +187,14 @@ public final class Keyring {
         return ring().secretKeys;
     }
 
-    private Ring ring() {
+    private Keys ring() {
         return Objects.requireNonNull(current.get());
     }
 
     private void change(UnaryOperator<List<Bytes>> change) {
         current.updateAndGet(ring -> {
             List<Bytes> keys = change.apply(new ArrayList<>(ring.keys));
-            return keys.equals(ring.keys) ? ring : Ring.of(keys, ring.packetKeys);
+            return keys.equals(ring.keys) ? ring : Keys.of(keys, ring.packetKeys);
         });
     }
 

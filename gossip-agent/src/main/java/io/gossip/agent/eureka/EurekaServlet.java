@@ -37,13 +37,16 @@ final class EurekaServlet extends HttpServlet {
 
     private final Leases leases;
     private final OldServers oldServers;
-    private final Supplier<Optional<Listing>> listing;
+    private final Supplier<Optional<FetchedRegistry>> listing;
     private final @Nullable String password;
     private final Complaints complaints = new Complaints(LoggerFactory.getLogger(EurekaServlet.class));
 
     /** @param listing empty while instances may be missing */
     EurekaServlet(
-            Leases leases, OldServers oldServers, Supplier<Optional<Listing>> listing, @Nullable String password) {
+            Leases leases,
+            OldServers oldServers,
+            Supplier<Optional<FetchedRegistry>> listing,
+            @Nullable String password) {
         this.leases = leases;
         this.oldServers = oldServers;
         this.listing = listing;
@@ -122,7 +125,7 @@ final class EurekaServlet extends HttpServlet {
 
     private HttpStatus read(List<String> path, HttpServletRequest request, HttpServletResponse response)
             throws IOException {
-        Listing now = listing.get().orElse(null);
+        FetchedRegistry now = listing.get().orElse(null);
         if (now == null) {
             return HttpStatus.SERVICE_UNAVAILABLE; // clients keep what they have, and try their next URL
         }

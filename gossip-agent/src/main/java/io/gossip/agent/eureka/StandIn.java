@@ -35,7 +35,7 @@ final class StandIn {
     private final OldServers oldServers;
     private final Leases leases;
     private final Agents agents;
-    private final Listing listing;
+    private final FetchedRegistry listing;
     private final Duration warmUp;
     private final LongSupplier nanoTime;
     private final long started;
@@ -49,7 +49,7 @@ final class StandIn {
         this.oldServers = oldServers;
         this.leases = new Leases(name, cluster::check, nanoTime, clock);
         this.agents = new Agents(name, cluster, leases);
-        this.listing = new Listing(nanoTime, clock);
+        this.listing = new FetchedRegistry(nanoTime, clock);
         this.warmUp = warmUp;
         this.nanoTime = nanoTime;
         this.started = nanoTime.getAsLong();
@@ -89,7 +89,7 @@ final class StandIn {
     }
 
     /** Empty while instances may be missing. */
-    Optional<Listing> listing() {
+    Optional<FetchedRegistry> listing() {
         if (!complete) {
             return Optional.empty();
         }

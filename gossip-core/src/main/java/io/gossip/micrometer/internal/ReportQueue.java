@@ -34,7 +34,7 @@ final class ReportQueue {
     private static final long PAUSE_MILLIS = 10;
     private static final long FLUSH_MILLIS = 1_000;
 
-    private static final class Batch {
+    private static final class Reports {
         final List<Report> reports = new ArrayList<>();
         long[] values = new long[64];
         /** The states that were reported while the list was full, in the order of their last change. */
@@ -50,12 +50,12 @@ final class ReportQueue {
     /** Never held while the receiver runs. */
     private final Object lock = new Object();
 
-    private Batch waiting = new Batch();
+    private Reports waiting = new Reports();
     private boolean paused;
     private boolean delivering;
 
     // Only used by the delivering thread.
-    private Batch spare = new Batch();
+    private Reports spare = new Reports();
     private long failures;
     private long overflows;
 
@@ -133,7 +133,7 @@ final class ReportQueue {
 
     private void deliverAll() {
         while (true) {
-            Batch batch;
+            Reports batch;
             synchronized (lock) {
                 if (waiting.reports.isEmpty()) {
                     delivering = false;
@@ -148,7 +148,7 @@ final class ReportQueue {
         }
     }
 
-    private void deliver(Batch batch) {
+    private void deliver(Reports batch) {
         for (int i = 0; i < batch.reports.size(); i++) {
             deliver(batch.reports.get(i), batch.values[i]);
         }

@@ -160,7 +160,8 @@ public final class Checker implements SimulationListener {
         if (witness == null) {
             return;
         }
-        Change change = new Change(witness, kind, witness.beliefs().get(node.name()), node);
+        ReportedChange change =
+                new ReportedChange(witness, kind, witness.beliefs().get(node.name()), node);
         Subject subject = history.subject(node.name());
         if (subject != null) {
             subject.learn(change);

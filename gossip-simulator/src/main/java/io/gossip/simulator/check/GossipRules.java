@@ -121,7 +121,7 @@ final class GossipRules extends Rules {
 
     /** The news about a node starts again if another one gets its name. */
     @Override
-    void changed(Change change) {
+    void changed(ReportedChange change) {
         if (change.isTakeOver()) {
             forget(change.after().name());
         }

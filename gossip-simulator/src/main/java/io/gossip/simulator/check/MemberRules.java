@@ -19,7 +19,7 @@ final class MemberRules extends Rules {
     }
 
     @Override
-    void changed(Change change) {
+    void changed(ReportedChange change) {
         Node after = change.after();
         Subject subject = history().subject(after.name());
         if (subject == null) {
@@ -58,7 +58,7 @@ final class MemberRules extends Rules {
         }
     }
 
-    private void changesOnlyWithIncarnation(Change change) {
+    private void changesOnlyWithIncarnation(ReportedChange change) {
         Belief before = change.before();
         if (before != null
                 && before.node().incarnation() == change.after().incarnation()
@@ -67,7 +67,7 @@ final class MemberRules extends Rules {
         }
     }
 
-    private void hasAnnouncedContent(Change change, Subject subject) {
+    private void hasAnnouncedContent(ReportedChange change, Subject subject) {
         Belief before = change.before();
         Node after = change.after();
         if (change.kind() != Kind.SUSPECTED && change.kind() != Kind.LEFT) {
@@ -83,7 +83,7 @@ final class MemberRules extends Rules {
         return Announced.of(after).equals(Announced.of(before.node()));
     }
 
-    private void followsFromEarlierEvents(Change change) {
+    private void followsFromEarlierEvents(ReportedChange change) {
         Node after = change.after();
         Node known = change.before() != null && change.before().isMember()
                 ? change.before().node()
@@ -114,7 +114,7 @@ final class MemberRules extends Rules {
         for (Belief belief : witness.beliefs().values()) {
             alive += belief.node().state() == NodeState.ALIVE ? 1 : 0;
             Node actual = witness.life().node().node(belief.node().name());
-            if (actual == null || !Change.areEqual(belief.node(), actual)) {
+            if (actual == null || !ReportedChange.areEqual(belief.node(), actual)) {
                 violated(Safety.S9, "it sees " + actual + ", and has reported " + belief.node());
             }
         }

@@ -37,7 +37,7 @@ final class ResourceRules extends Rules {
     }
 
     @Override
-    void changed(Change change) {
+    void changed(ReportedChange change) {
         String name = change.after().name();
         if (change.after().state().isMember()) {
             gone.remove(name);

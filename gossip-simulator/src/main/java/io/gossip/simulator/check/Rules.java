@@ -20,7 +20,7 @@ abstract class Rules {
     }
 
     /** The process reports a change; {@link Witness#beliefs} still has the state before it. */
-    void changed(Change change) {}
+    void changed(ReportedChange change) {}
 
     /** The process has removed a member from its table. */
     void forgotten(Belief last) {}

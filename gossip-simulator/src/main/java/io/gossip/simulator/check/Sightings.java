@@ -24,7 +24,7 @@ final class Sightings extends Rules {
     }
 
     @Override
-    void changed(Change change) {
+    void changed(ReportedChange change) {
         Belief before = change.before();
         NodeState after = change.after().state();
         if (change.aboutItself()) {

@@ -33,7 +33,7 @@ final class StateRules extends Rules {
     }
 
     @Override
-    void changed(Change change) {
+    void changed(ReportedChange change) {
         if (change.isTakeOver()) {
             accused.remove(change.after().name());
             left.remove(change.after().name());
@@ -46,7 +46,7 @@ final class StateRules extends Rules {
         keepsItsName(change);
     }
 
-    private void getsNoOlder(Change change) {
+    private void getsNoOlder(ReportedChange change) {
         Belief before = change.before();
         if (before == null) {
             return;
@@ -68,7 +68,7 @@ final class StateRules extends Rules {
         };
     }
 
-    private void isRevivedByNewIncarnation(Change change) {
+    private void isRevivedByNewIncarnation(ReportedChange change) {
         Node after = change.after();
         long highest = accused.getOrDefault(after.name(), -1L);
         if (after.state() == NodeState.ALIVE && !change.aboutItself() && after.incarnation() <= highest) {
@@ -76,7 +76,7 @@ final class StateRules extends Rules {
         }
     }
 
-    private void followsProtocol(Change change) {
+    private void followsProtocol(ReportedChange change) {
         Belief before = change.before();
         Node after = change.after();
         boolean newer = before == null
@@ -98,19 +98,19 @@ final class StateRules extends Rules {
     }
 
     /** Whether a host refuses connections, or no longer does, which does not change the state. */
-    private static boolean isAboutRefusal(Change change) {
+    private static boolean isAboutRefusal(ReportedChange change) {
         Belief before = change.before();
         return before != null && change.changesNothing() && (change.kind() == Kind.REFUSED || before.refused());
     }
 
     /** Whether the node itself has announced that it leaves. */
-    private boolean hasLeft(Change change) {
+    private boolean hasLeft(ReportedChange change) {
         Subject subject = history().subject(change.after().name());
         return change.aboutItself()
                 || (subject != null && subject.highestLeave() >= change.after().incarnation());
     }
 
-    private void doesNotFailAfterLeaving(Change change) {
+    private void doesNotFailAfterLeaving(ReportedChange change) {
         Node after = change.after();
         if (after.state() == NodeState.LEFT) {
             left.merge(after.name(), after.incarnation(), Math::max);
@@ -129,7 +129,7 @@ final class StateRules extends Rules {
     }
 
     /** A name becomes free when its node leaves, or after it has been dead or has not answered for the configured time. */
-    private void keepsItsName(Change change) {
+    private void keepsItsName(ReportedChange change) {
         Belief before = change.before();
         if (before == null || before.node().address().equals(change.after().address())) {
             return;

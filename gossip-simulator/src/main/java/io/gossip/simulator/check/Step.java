@@ -9,7 +9,8 @@ import org.jspecify.annotations.Nullable;
  * One event that a process has handled: its internal state before and now, the packets it read, usually one at most, the changes it
  * reported, and whether the engine dropped some of the input, so that it need not act on it.
  */
-record Step(Inspection before, Inspection after, List<Mail> received, List<Change> changes, boolean droppedInput) {
+record Step(
+        Inspection before, Inspection after, List<Mail> received, List<ReportedChange> changes, boolean droppedInput) {
 
     /** Whether it reported a change of this node. */
     boolean changed(String name) {

@@ -33,7 +33,7 @@ final class Subject {
     private long highestLeave = -1;
     private long highestSuspicion = -1;
 
-    void learn(Change change) {
+    void learn(ReportedChange change) {
         Node node = change.after();
         if (change.aboutItself() && change.kind() == Kind.LEFT) {
             highestLeave = Math.max(highestLeave, node.incarnation());

@@ -47,7 +47,7 @@ final class SuspicionRules extends Rules {
     }
 
     @Override
-    void changed(Change change) {
+    void changed(ReportedChange change) {
         String name = change.after().name();
         if (change.kind() == Kind.SUSPECTED) {
             boolean toldByStranger = isToldByStranger(message -> message instanceof Suspect suspect
@@ -67,7 +67,8 @@ final class SuspicionRules extends Rules {
      * A refused connection is no reason to suspect a member, or to declare it dead sooner. The first process to do so needs a reason of its
      * own, and all others may follow it.
      */
-    private void hasReason(Change change, Function<Subject, Set<Long>> justified, boolean hasItsOwn, String reason) {
+    private void hasReason(
+            ReportedChange change, Function<Subject, Set<Long>> justified, boolean hasItsOwn, String reason) {
         Subject subject = history().subject(change.after().name());
         if (subject == null) {
             return;
@@ -95,7 +96,7 @@ final class SuspicionRules extends Rules {
                         .anyMatch(probe -> witness.now() - probe.startedAtNanos() >= atLeast(probe.intervalNanos()));
     }
 
-    private boolean hadItsTime(Change change) {
+    private boolean hadItsTime(ReportedChange change) {
         Belief before = change.before();
         Begin begin = begins.get(change.after().name());
         return before != null
@@ -112,7 +113,7 @@ final class SuspicionRules extends Rules {
         return (long) (nanos * (1 - ROUNDING_SHARE)) - ROUNDING - Lateness.drift(nanos);
     }
 
-    private void followsSuspicion(Change change) {
+    private void followsSuspicion(ReportedChange change) {
         Node after = change.after();
         Subject subject = history().subject(after.name());
         if (subject != null && subject.highestSuspicion() < after.incarnation()) {
@@ -132,7 +133,7 @@ final class SuspicionRules extends Rules {
         }
     }
 
-    private void objectTo(Change change, Safety rule, String why) {
+    private void objectTo(ReportedChange change, Safety rule, String why) {
         objections.add(new Objection(change.after().name(), rule, "it sees " + change + why));
     }
 

@@ -26,7 +26,7 @@ final class Witness {
     private final Map<String, Belief> beliefs = new LinkedHashMap<>();
     private final List<Mail> received = new ArrayList<>(1);
     private final List<Message> heard = new ArrayList<>();
-    private final List<Change> changes = new ArrayList<>();
+    private final List<ReportedChange> changes = new ArrayList<>();
     private @Nullable Inspection last;
     private long rejectedInputs;
 
@@ -73,7 +73,7 @@ final class Witness {
     }
 
     /** The changes it has reported in this step. */
-    List<Change> changes() {
+    List<ReportedChange> changes() {
         return changes;
     }
 
@@ -117,7 +117,7 @@ final class Witness {
         heard.addAll(messages);
     }
 
-    void believe(Change change) {
+    void believe(ReportedChange change) {
         Belief before = change.before();
         // If a suspect is suspected again, its timeout starts again.
         boolean same = change.kind() != Kind.SUSPECTED

@@ -53,7 +53,7 @@ enum Experiment {
     }
 
     /** Runs the experiment once; the seed determines everything that is random. */
-    Outcome run(Configuration configuration, Cell cell, long seed) {
+    TrialResult run(Configuration configuration, Cell cell, long seed) {
         long startedAt = System.nanoTime();
         Chance chance = new Chance(seed);
         Simulation simulation = Simulation.fast(chance, configuration.profile());

@@ -60,8 +60,8 @@ final class FailureEvents implements SimulationListener {
     }
 
     /** The result of the run, which ends now. */
-    Outcome outcome(Duration firstAnomaly, long realNanos) {
-        return new Outcome(
+    TrialResult outcome(Duration firstAnomaly, long realNanos) {
+        return new TrialResult(
                 falsePositives,
                 falsePositivesAtHealthy,
                 packets,

@@ -211,7 +211,7 @@ public final class LifeguardCommand implements Callable<Integer> {
             parallel.run(
                     runs,
                     run -> Duration.ofNanos(System.nanoTime() - startedAt).compareTo(limit) > 0
-                            ? Optional.<Outcome>empty()
+                            ? Optional.<TrialResult>empty()
                             : Optional.of(run.make()),
                     (run, outcome) -> outcome.ifPresent(made -> {
                         outcomes.add(run, made);
@@ -226,11 +226,11 @@ public final class LifeguardCommand implements Callable<Integer> {
                 "Command `%s`; %,d runs, %,d virtual seconds, which took one thread %,d s.%n%n",
                 CommandText.of(spec, "--results", "--within", "--out", "--threads"),
                 runs.size(),
-                seconds(runs, outcomes, Outcome::virtualNanos),
-                seconds(runs, outcomes, Outcome::realNanos));
+                seconds(runs, outcomes, TrialResult::virtualNanos),
+                seconds(runs, outcomes, TrialResult::realNanos));
     }
 
-    private static long seconds(List<Run> runs, Outcomes outcomes, ToLongFunction<Outcome> nanos) {
+    private static long seconds(List<Run> runs, Outcomes outcomes, ToLongFunction<TrialResult> nanos) {
         return runs.stream().map(outcomes::of).mapToLong(nanos).sum() / 1_000_000_000L;
     }
 }

@@ -32,7 +32,7 @@ final class Outcomes {
     private static final String END = ";";
 
     private final @Nullable Path file;
-    private final Map<String, Outcome> byKey = new HashMap<>();
+    private final Map<String, TrialResult> byKey = new HashMap<>();
 
     Outcomes(@Nullable Path file) throws IOException {
         this.file = file;
@@ -50,11 +50,11 @@ final class Outcomes {
         return byKey.containsKey(run.key());
     }
 
-    Outcome of(Run run) {
+    TrialResult of(Run run) {
         return Optional.ofNullable(byKey.get(run.key())).orElseThrow();
     }
 
-    void add(Run run, Outcome outcome) {
+    void add(Run run, TrialResult outcome) {
         byKey.put(run.key(), outcome);
         if (file != null) {
             String line = text(run, outcome) + "," + outcome.realNanos() + END;
@@ -92,7 +92,7 @@ final class Outcomes {
     }
 
     /** The columns that are the same whenever the run is repeated. */
-    private static String text(Run run, Outcome outcome) {
+    private static String text(Run run, TrialResult outcome) {
         return join(
                 ",",
                 List.of(
@@ -113,8 +113,8 @@ final class Outcomes {
         return values.stream().map(String::valueOf).collect(Collectors.joining(separator));
     }
 
-    private static Outcome parse(String[] values) {
-        return new Outcome(
+    private static TrialResult parse(String[] values) {
+        return new TrialResult(
                 Long.parseLong(values[6]),
                 Long.parseLong(values[7]),
                 Long.parseLong(values[8]),

@@ -23,7 +23,7 @@ record Run(Experiment experiment, Configuration configuration, Cell cell, long s
         return runs;
     }
 
-    Outcome make() {
+    TrialResult make() {
         return experiment.run(configuration, cell, seed);
     }
 

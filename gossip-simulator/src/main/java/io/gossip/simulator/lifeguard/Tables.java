@@ -20,10 +20,10 @@ record Tables(Map<Experiment, List<Run>> runs, Outcomes outcomes, Grid grid, int
     private static final double NANOS_PER_SECOND = 1e9;
 
     /** A number that is counted here and in the paper, which has it for each C. */
-    private record Count(ToLongFunction<Outcome> ours, Map<String, List<Integer>> paper) {}
+    private record Count(ToLongFunction<TrialResult> ours, Map<String, List<Integer>> paper) {}
 
-    private static final Count FP = new Count(Outcome::falsePositives, Paper.FP);
-    private static final Count FP_AT_HEALTHY = new Count(Outcome::falsePositivesAtHealthy, Paper.FP_AT_HEALTHY);
+    private static final Count FP = new Count(TrialResult::falsePositives, Paper.FP);
+    private static final Count FP_AT_HEALTHY = new Count(TrialResult::falsePositivesAtHealthy, Paper.FP_AT_HEALTHY);
 
     /** The same value as measured here and by the paper; NaN if unknown. */
     private record Value(double ours, double paper) {
@@ -117,12 +117,12 @@ record Tables(Map<Experiment, List<Run>> runs, Outcomes outcomes, Grid grid, int
                 Experiment.INTERVAL,
                 List.of("packets per run", "packets % of SWIM", "bytes % of SWIM", "bytes per packet"),
                 label -> {
-                    Value packets = load(label, Outcome::packets, 0);
-                    Value bytes = load(label, Outcome::bytes, 1);
+                    Value packets = load(label, TrialResult::packets, 0);
+                    Value bytes = load(label, TrialResult::bytes, 1);
                     return List.of(
                             comparable(packets),
-                            packets.percentOf(load(Configuration.SWIM, Outcome::packets, 0)),
-                            bytes.percentOf(load(Configuration.SWIM, Outcome::bytes, 1)),
+                            packets.percentOf(load(Configuration.SWIM, TrialResult::packets, 0)),
+                            bytes.percentOf(load(Configuration.SWIM, TrialResult::bytes, 1)),
                             bytes.dividedBy(packets).whole());
                 });
     }
@@ -132,7 +132,7 @@ record Tables(Map<Experiment, List<Run>> runs, Outcomes outcomes, Grid grid, int
                 "False positives when members stand still",
                 Experiment.PAUSE,
                 List.of("runs", "FP", "FP−"),
-                label -> Stream.<ToLongFunction<Outcome>>of(run -> 1, FP.ours, FP_AT_HEALTHY.ours)
+                label -> Stream.<ToLongFunction<TrialResult>>of(run -> 1, FP.ours, FP_AT_HEALTHY.ours)
                         .map(value -> outcomes(Experiment.PAUSE, label)
                                 .mapToLong(value)
                                 .sum())
@@ -185,7 +185,8 @@ record Tables(Map<Experiment, List<Run>> runs, Outcomes outcomes, Grid grid, int
 
     /** Seconds until the first detection, and until the full dissemination. */
     private List<Distribution> latencies(String label) {
-        return Stream.<Function<Outcome, List<Long>>>of(Outcome::firstDetections, Outcome::fullDisseminations)
+        return Stream.<Function<TrialResult, List<Long>>>of(
+                        TrialResult::firstDetections, TrialResult::fullDisseminations)
                 .map(delays -> outcomes(Experiment.THRESHOLD, label).flatMap(run -> delays.apply(run).stream()))
                 .map(nanos -> Distribution.of(
                         nanos.mapToDouble(delay -> delay / NANOS_PER_SECOND).toArray()))
@@ -209,7 +210,7 @@ record Tables(Map<Experiment, List<Run>> runs, Outcomes outcomes, Grid grid, int
     }
 
     /** Packets or bytes per run. */
-    private Value load(String label, ToLongFunction<Outcome> ours, int column) {
+    private Value load(String label, ToLongFunction<TrialResult> ours, int column) {
         return new Value(
                 outcomes(Experiment.INTERVAL, label).mapToLong(ours).average().orElse(Double.NaN),
                 paper(Paper.LOAD, label, column) / Paper.INTERVAL_RUNS);
@@ -230,7 +231,7 @@ record Tables(Map<Experiment, List<Run>> runs, Outcomes outcomes, Grid grid, int
                 .filter(run -> run.configuration().label().equals(label));
     }
 
-    private Stream<Outcome> outcomes(Experiment experiment, String label) {
+    private Stream<TrialResult> outcomes(Experiment experiment, String label) {
         return runs(experiment, label).map(outcomes::of);
     }
 

@@ -46,7 +46,7 @@ public record Measurement(Rumours rumours, List<Spread> spreads) {
     public List<String> cells() {
         int nodes = rumours.nodes();
         double loss = rumours.loss();
-        double delivered = Rounds.FANOUT * (1 - loss);
+        double delivered = GossipModel.FANOUT * (1 - loss);
         long missed = spreads.stream().filter(Spread::missedSomebody).count();
         double packets = spreads.stream().mapToLong(Spread::packets).average().orElse(0) / nodes;
         return List.of(
@@ -59,14 +59,14 @@ public record Measurement(Rumours rumours, List<Spread> spreads) {
                 slowest(),
                 missed + " of " + spreads.size(),
                 text("%.1f", packets),
-                text("%.1f", ROUND_SECONDS * Math.ceil(log(1 + Rounds.FANOUT, nodes))),
+                text("%.1f", ROUND_SECONDS * Math.ceil(log(1 + GossipModel.FANOUT, nodes))),
                 text("%.2f", ROUND_SECONDS * (log(1 + delivered, nodes) + Math.log(nodes) / delivered)),
                 modelled());
     }
 
     /** The time of memberlist's rule, as the median of the same number of rumours. */
     private String modelled() {
-        Rounds rounds = new Rounds(rumours.nodes(), 1 - rumours.loss());
+        GossipModel rounds = new GossipModel(rumours.nodes(), 1 - rumours.loss());
         RandomGenerator random = new Chance(rumours.seed()).stream("rounds");
         return median(
                 "%.1f",

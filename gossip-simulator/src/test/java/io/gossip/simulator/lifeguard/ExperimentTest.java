@@ -38,10 +38,10 @@ class ExperimentTest {
     @Test
     void longAnomaliesAreDetectedAsInThePaperAndSoonerWithOwnDefaults() {
         Cell cell = new Cell(8, Duration.ofMillis(32768), Duration.ZERO);
-        Outcome lifeguard = run(Experiment.THRESHOLD, "lifeguard", cell);
+        TrialResult lifeguard = run(Experiment.THRESHOLD, "lifeguard", cell);
         assertThat(lifeguard.firstDetections()).hasSize(8);
         assertThat(lifeguard.firstDetections().get(4)).isBetween(seconds(11.2), seconds(13.7));
-        Outcome own = run(Experiment.THRESHOLD, "own-defaults", cell);
+        TrialResult own = run(Experiment.THRESHOLD, "own-defaults", cell);
         assertThat(own.firstDetections().get(4)).isBetween(seconds(9), seconds(11));
         assertThat(own.fullDisseminations().get(4) - own.firstDetections().get(4))
                 .isLessThan(lifeguard.fullDisseminations().get(4)
@@ -58,14 +58,14 @@ class ExperimentTest {
 
     @Test
     void thresholdExperimentEndsWhenAllNodesAreAliveAgain() {
-        Outcome outcome = run(Experiment.THRESHOLD, "swim", new Cell(4, Duration.ofMillis(128), Duration.ZERO));
+        TrialResult outcome = run(Experiment.THRESHOLD, "swim", new Cell(4, Duration.ofMillis(128), Duration.ZERO));
         assertThat(outcome.firstDetections()).isEmpty();
         assertThat(outcome.virtualNanos()).isBetween(seconds(15.128), seconds(20));
     }
 
     @Test
     void intervalExperimentEndsWithTheFirstAnomalyThatEndsAfterTwoMinutes() {
-        Outcome outcome =
+        TrialResult outcome =
                 run(Experiment.INTERVAL, "swim", new Cell(1, Duration.ofMillis(32768), Duration.ofMillis(16384)));
         // 15 s to settle, three anomalies and the time between them
         assertThat(outcome.virtualNanos()).isEqualTo(seconds(15 + 3 * 32.768 + 2 * 16.384));
@@ -80,7 +80,7 @@ class ExperimentTest {
         assertThat(Experiment.THRESHOLD.run(own, cell, SEED + 1).packets()).isNotEqualTo(packets);
     }
 
-    private Outcome run(Experiment experiment, String id, Cell cell) {
+    private TrialResult run(Experiment experiment, String id, Cell cell) {
         Configuration configuration = configurations.get(id);
         assertThat(configuration).isNotNull();
         return experiment.run(configuration, cell, SEED);

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 class OutcomesTest {
 
     private static final List<Run> RUNS = Run.plan(Experiment.THRESHOLD, Configuration.parts(), Grid.WHOLE, 1, 42);
-    private static final Outcome OUTCOME = new Outcome(1, 2, 3, 4, 7, List.of(5L, 6L), List.of(), 8);
+    private static final TrialResult OUTCOME = new TrialResult(1, 2, 3, 4, 7, List.of(5L, 6L), List.of(), 8);
 
     @TempDir
     Path directory;

@@ -79,7 +79,7 @@ class TablesTest {
                 boolean swim = run.configuration().label().equals(Configuration.SWIM);
                 List<Long> first = Collections.nCopies(samples, 12_000_000_000L);
                 List<Long> full = Collections.nCopies(samples, 13_000_000_000L);
-                outcomes.add(run, new Outcome(swim ? 10 : 1, 0, 1000, 300_000, 1, first, full, 1));
+                outcomes.add(run, new TrialResult(swim ? 10 : 1, 0, 1000, 300_000, 1, first, full, 1));
             }
         }
         return new Tables(plan, outcomes, grid, 1).all();

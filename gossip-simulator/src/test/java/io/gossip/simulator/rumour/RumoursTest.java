@@ -56,7 +56,7 @@ class RumoursTest {
 
     private static double meanRounds(int nodes, double delivered) {
         RandomGenerator random = new SplittableRandom(1);
-        Rounds rounds = new Rounds(nodes, delivered);
+        GossipModel rounds = new GossipModel(nodes, delivered);
         return IntStream.range(0, 500)
                 .mapToObj(i -> rounds.untilAllKnow(random))
                 .flatMapToInt(OptionalInt::stream)

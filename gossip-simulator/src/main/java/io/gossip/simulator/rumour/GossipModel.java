@@ -13,7 +13,7 @@ import java.util.random.RandomGenerator;
  * @param nodes the number of nodes, 2 or more
  * @param delivered the share of messages that arrive, above 0, at most 1
  */
-record Rounds(int nodes, double delivered) {
+record GossipModel(int nodes, double delivered) {
 
     /** The nodes that a node tells in each round: memberlist's {@code GossipNodes}. */
     static final int FANOUT = 3;

@@ -11,10 +11,10 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 
-class ListingTest {
+class FetchedRegistryTest {
 
     private final VirtualClock clock = new VirtualClock();
-    private final Listing listing = new Listing(clock::nanoTime, clock);
+    private final FetchedRegistry listing = new FetchedRegistry(clock::nanoTime, clock);
 
     private void list(Instance... instances) {
         listing.update(Stream.of(instances).collect(toMap(Instance::key, instance -> instance)));

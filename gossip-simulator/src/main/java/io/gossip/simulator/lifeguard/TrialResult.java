@@ -16,7 +16,7 @@ import java.util.List;
  *     which all had it, ascending
  * @param realNanos how long the simulation took, which differs each time
  */
-record Outcome(
+record TrialResult(
         long falsePositives,
         long falsePositivesAtHealthy,
         long packets,

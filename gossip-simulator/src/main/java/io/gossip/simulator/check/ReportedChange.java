@@ -6,7 +6,7 @@ import io.gossip.simulator.check.Subject.Announced;
 import org.jspecify.annotations.Nullable;
 
 /** A change of a member, as a process reports it: what the process knew before, null if nothing, and what it knows now. */
-record Change(Witness witness, Kind kind, @Nullable Belief before, Node after) {
+record ReportedChange(Witness witness, Kind kind, @Nullable Belief before, Node after) {
 
     boolean aboutItself() {
         return after.name().equals(witness.name());

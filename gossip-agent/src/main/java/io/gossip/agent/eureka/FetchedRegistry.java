@@ -25,7 +25,7 @@ import tools.jackson.databind.node.ObjectNode;
  * of one that has just started adds every instance, so whatever else a client has makes the counts differ, upon which
  * it fetches everything.
  */
-final class Listing {
+final class FetchedRegistry {
 
     static final Duration DELTA_COVERS = Duration.ofMinutes(3);
 
@@ -39,7 +39,7 @@ final class Listing {
     private @Nullable Answer all;
     private @Nullable Answer delta;
 
-    Listing(LongSupplier nanoTime, InstantSource clock) {
+    FetchedRegistry(LongSupplier nanoTime, InstantSource clock) {
         this.nanoTime = nanoTime;
         this.clock = clock;
     }
