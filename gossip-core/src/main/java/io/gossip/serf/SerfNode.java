@@ -16,6 +16,7 @@ import io.gossip.runtime.LogLimiter;
 import io.gossip.runtime.NamedList;
 import io.gossip.runtime.Outbox;
 import io.gossip.runtime.Timer;
+import io.gossip.runtime.internal.Tasks;
 import io.gossip.serf.internal.Attachment;
 import io.gossip.serf.internal.attachment.AttachmentTracker;
 import io.gossip.serf.internal.event.EventSender;
@@ -221,17 +222,8 @@ public final class SerfNode {
         if (file != null && last != null) {
             resume(last);
             file.measure(
-                    nanos -> report(() -> metrics.snapshotAppended(nanos)),
-                    nanos -> report(() -> metrics.snapshotCompacted(nanos)));
-        }
-    }
-
-    /** Reports a metric of another thread on the event loop. */
-    private void report(Runnable metric) {
-        try {
-            loop.execute(metric);
-        } catch (RejectedExecutionException ended) {
-            // there are no metrics of a closed node
+                    nanos -> Tasks.executeUnlessClosed(loop, () -> metrics.snapshotAppended(nanos)),
+                    nanos -> Tasks.executeUnlessClosed(loop, () -> metrics.snapshotCompacted(nanos)));
         }
     }
 

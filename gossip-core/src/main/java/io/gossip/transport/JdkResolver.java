@@ -4,12 +4,12 @@ import io.gossip.internal.Internal;
 import io.gossip.runtime.DaemonThreadFactory;
 import io.gossip.runtime.EventLoop;
 import io.gossip.runtime.Timer;
+import io.gossip.runtime.internal.Tasks;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Executor;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeoutException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -100,11 +100,7 @@ public final class JdkResolver implements Resolver {
         try {
             executor.execute(() -> {
                 Runnable outcome = attempt.run(lookup, host, port);
-                try {
-                    loop.execute(outcome);
-                } catch (RejectedExecutionException e) {
-                    log.debug("Ignored the addresses of {}, because the node is closed", host);
-                }
+                Tasks.executeUnlessClosed(loop, outcome);
             });
         } catch (RuntimeException e) {
             loop.execute(() -> attempt.fail(e));

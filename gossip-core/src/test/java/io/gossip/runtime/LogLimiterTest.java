@@ -2,11 +2,13 @@ package io.gossip.runtime;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gossip.testing.RecordedLog;
 import io.gossip.virtual.VirtualTime;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.slf4j.LoggerFactory;
 
 class LogLimiterTest {
 
@@ -27,6 +29,15 @@ class LogLimiterTest {
         time.advance(Duration.ofSeconds(10));
         log("checksum", "a");
         assertThat(lines).last().isEqualTo("checksum a 1");
+    }
+
+    @Test
+    void aWarningEscapesItsArguments() {
+        try (RecordedLog log = new RecordedLog()) {
+            limiter.warn(LoggerFactory.getLogger(LogLimiterTest.class), "tags", "a", "{} has {} tags", "a\n{}", 2);
+
+            assertThat(log.messagesOf("LogLimiterTest")).containsExactly("a\\u000a{} has 2 tags (0 more like this)");
+        }
     }
 
     @Test

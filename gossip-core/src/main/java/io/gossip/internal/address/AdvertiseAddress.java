@@ -4,6 +4,7 @@ import io.gossip.memberlist.OwnAddress;
 import io.gossip.memberlist.SeedAddress;
 import io.gossip.runtime.DaemonThreadFactory;
 import io.gossip.runtime.EventLoop;
+import io.gossip.runtime.internal.Tasks;
 import io.gossip.transport.AddressLookup;
 import io.gossip.transport.IpLiteral;
 import io.gossip.wire.Address;
@@ -28,7 +29,6 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
@@ -127,11 +127,7 @@ public final class AdvertiseAddress implements OwnAddress {
     public void review(Address announced, Consumer<Address> then) {
         inBackground(() -> {
             Address reviewed = review(announced);
-            try {
-                loop.execute(() -> then.accept(reviewed));
-            } catch (RejectedExecutionException e) {
-                log.debug("The node at {} has been closed", announced);
-            }
+            Tasks.executeUnlessClosed(loop, () -> then.accept(reviewed));
         });
     }
 

@@ -7,6 +7,7 @@ import io.gossip.runtime.ConfigurationException;
 import io.gossip.runtime.DaemonThreadFactory;
 import io.gossip.runtime.EventLoop;
 import io.gossip.runtime.Printable;
+import io.gossip.runtime.internal.Tasks;
 import io.gossip.serf.Member;
 import io.gossip.serf.MemberStatus;
 import io.gossip.serf.Tags;
@@ -256,11 +257,7 @@ public final class CertificateIdentities implements Identities, ChainedProofs {
         try {
             executor.execute(() -> {
                 List<String> found = announcements.stream().map(this::objection).toList();
-                try {
-                    loop.execute(() -> objections.accept(found));
-                } catch (RejectedExecutionException e) {
-                    log.debug("The node ended before announcements were checked");
-                }
+                Tasks.executeUnlessClosed(loop, () -> objections.accept(found));
             });
         } catch (RejectedExecutionException e) {
             objections.accept(Collections.nCopies(announcements.size(), "too many announcements at a time"));

@@ -4,7 +4,7 @@ import io.gossip.memberlist.MemberlistConfig;
 import io.gossip.memberlist.internal.link.StreamClient;
 import io.gossip.runtime.EventLoop;
 import io.gossip.runtime.Timer;
-import io.gossip.runtime.internal.Timers;
+import io.gossip.runtime.internal.Tasks;
 import io.gossip.wire.Bytes;
 import io.gossip.wire.Message;
 import io.gossip.wire.Message.PushPull;
@@ -260,7 +260,7 @@ public final class Downloads {
     public void stop() {
         stopped = true;
         missing.clear();
-        Timers.cancel(nextRetry);
+        Tasks.cancel(nextRetry);
     }
 
     /** The search for one content. */

@@ -8,7 +8,6 @@ import io.gossip.memberlist.internal.table.MemberEntry;
 import io.gossip.memberlist.internal.table.MemberTable;
 import io.gossip.runtime.EventLoop;
 import io.gossip.wire.Bytes;
-import io.gossip.wire.NodeState;
 import io.gossip.wire.WireException;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
@@ -29,7 +28,6 @@ public final class Pages implements Downloads.User {
     /** The length of a fingerprint. */
     public static final int FINGERPRINT_BYTES = 16;
 
-    private final MemberlistConfig config;
     private final MemberTable table;
     private final Downloads downloads;
     private final BadInput badInput;
@@ -44,7 +42,6 @@ public final class Pages implements Downloads.User {
             BadInput badInput,
             Predicate<String> keepsPages) {
         this.keepsPages = keepsPages;
-        this.config = config;
         this.table = table;
         this.downloads = new Downloads(config, loop, streams, this);
         this.badInput = badInput;
@@ -88,11 +85,7 @@ public final class Pages implements Downloads.User {
 
     @Override
     public @Nullable InetSocketAddress anyMember() {
-        List<MemberEntry> members = table.select(
-                1,
-                entry -> entry.state() == NodeState.ALIVE
-                        && keepsPages.test(entry.name)
-                        && !entry.name.equals(config.name()));
+        List<MemberEntry> members = table.selectAlive(1, entry -> keepsPages.test(entry.name));
         return members.isEmpty() ? null : members.get(0).address().socketAddress();
     }
 

@@ -13,7 +13,7 @@ import io.gossip.memberlist.internal.delegate.MemberChange.Kind;
 import io.gossip.memberlist.internal.report.BadInput;
 import io.gossip.runtime.EventLoop;
 import io.gossip.runtime.Timer;
-import io.gossip.runtime.internal.Timers;
+import io.gossip.runtime.internal.Tasks;
 import io.gossip.wire.Bytes;
 import io.gossip.wire.Message.Alive;
 import io.gossip.wire.Message.PushPull;
@@ -95,7 +95,7 @@ public final class Application {
         return changes;
     }
 
-    /** Sets who receives the name of each node whose {@code MemberEntry.snapshot} has changed. */
+    /** Sets the receiver of the name of each node whose snapshot has changed. */
     void onNewSnapshot(Consumer<String> follower) {
         onNewSnapshot = follower;
     }
@@ -337,7 +337,7 @@ public final class Application {
         void give(T answer) {
             if (!given) {
                 given = true;
-                Timers.cancel(patience);
+                Tasks.cancel(patience);
                 if (!closed) {
                     then.accept(answer);
                 }

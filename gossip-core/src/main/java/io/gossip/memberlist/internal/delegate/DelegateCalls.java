@@ -5,7 +5,7 @@ import io.gossip.memberlist.InputConfig;
 import io.gossip.runtime.Backlog;
 import io.gossip.runtime.EventLoop;
 import io.gossip.runtime.Outbox;
-import java.util.concurrent.RejectedExecutionException;
+import io.gossip.runtime.internal.Tasks;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -155,15 +155,11 @@ public interface DelegateCalls {
             heldBytes += held;
             outbox.run(() -> {
                 T answer = askWithin(question);
-                try {
-                    loop.execute(() -> {
-                        waiting--;
-                        heldBytes -= held;
-                        then.accept(answer);
-                    });
-                } catch (RejectedExecutionException e) {
-                    log.debug("The node ended before its delegate answered");
-                }
+                Tasks.executeUnlessClosed(loop, () -> {
+                    waiting--;
+                    heldBytes -= held;
+                    then.accept(answer);
+                });
             });
             return true;
         }

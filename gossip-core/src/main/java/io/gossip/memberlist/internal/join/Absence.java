@@ -8,7 +8,6 @@ import io.gossip.memberlist.internal.table.MemberEntry;
 import io.gossip.memberlist.internal.table.MemberTable;
 import io.gossip.runtime.EventLoop;
 import io.gossip.runtime.Timer;
-import io.gossip.wire.NodeState;
 import java.net.InetSocketAddress;
 import java.util.HashSet;
 import java.util.List;
@@ -202,8 +201,7 @@ public final class Absence {
             if (searched) {
                 askSeeds.run();
             }
-            table.select(CALLED_AT_ONCE, entry -> entry.state() == NodeState.ALIVE && !entry.name.equals(config.name()))
-                    .forEach(this::call);
+            table.selectAlive(CALLED_AT_ONCE, any -> true).forEach(this::call);
         }
         searched = away;
     }

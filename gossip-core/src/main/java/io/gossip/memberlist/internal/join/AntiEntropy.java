@@ -17,7 +17,7 @@ import io.gossip.memberlist.internal.table.PushPullInterval;
 import io.gossip.runtime.EventLoop;
 import io.gossip.runtime.Printable;
 import io.gossip.runtime.Timer;
-import io.gossip.runtime.internal.Timers;
+import io.gossip.runtime.internal.Tasks;
 import io.gossip.wire.Address;
 import io.gossip.wire.Bytes;
 import io.gossip.wire.Message;
@@ -119,7 +119,7 @@ public final class AntiEntropy implements MemberTable.Listener {
         table.listen(this);
     }
 
-    /** See {@code MemberlistNode.directNewsReach}. */
+    /** Says, by their versions, to which members new nodes announce themselves directly. */
     public void directNewsReach(Predicate<Versions> members) {
         getsDirectNews = members;
     }
@@ -140,8 +140,8 @@ public final class AntiEntropy implements MemberTable.Listener {
 
     public void stop() {
         started = false;
-        Timers.cancel(next);
-        Timers.cancel(early);
+        Tasks.cancel(next);
+        Tasks.cancel(early);
     }
 
     /**
@@ -436,8 +436,7 @@ public final class AntiEntropy implements MemberTable.Listener {
     private void exchangeWithRandomMember() {
         int missed = newcomers;
         newcomers = 0;
-        MemberEntry self = table.self();
-        for (MemberEntry peer : table.select(1, entry -> entry != self && entry.state() == NodeState.ALIVE)) {
+        for (MemberEntry peer : table.selectAlive(1, any -> true)) {
             exchange(peer.address().socketAddress(), false, failure -> {
                 if (failure == null) {
                     earlyNanos = shortestNanos();

@@ -12,7 +12,6 @@ import io.gossip.runtime.Timer;
 import io.gossip.wire.Address;
 import io.gossip.wire.Message.Ack;
 import io.gossip.wire.Message.IndirectPing;
-import io.gossip.wire.NodeState;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.function.Consumer;
@@ -179,7 +178,8 @@ public final class Reachability implements PendingAcks.Listener, MemberTable.Lis
         if (accused) {
             withdraw();
         } else {
-            helpers(1).forEach(helper -> exchange.accept(helper.address().socketAddress()));
+            table.selectAlive(1, any -> true)
+                    .forEach(helper -> exchange.accept(helper.address().socketAddress()));
         }
     }
 
@@ -196,15 +196,10 @@ public final class Reachability implements PendingAcks.Listener, MemberTable.Lis
         asking = true;
         MemberEntry self = table.self();
         IndirectPing question = new IndirectPing(number, self.address(), self.name, true, null, self.name);
-        List<MemberEntry> helpers = helpers(QUESTIONS);
+        List<MemberEntry> helpers = table.selectAlive(QUESTIONS, any -> true);
         for (int i = 0; i < QUESTIONS && !helpers.isEmpty(); i++) {
             sender.sendAlone(question, helpers.get(i % helpers.size()));
         }
-    }
-
-    private List<MemberEntry> helpers(int count) {
-        MemberEntry self = table.self();
-        return table.select(count, entry -> entry != self && entry.state() == NodeState.ALIVE);
     }
 
     private void withdraw() {

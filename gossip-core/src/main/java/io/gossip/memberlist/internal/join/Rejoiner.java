@@ -10,7 +10,7 @@ import io.gossip.memberlist.internal.table.MemberEntry;
 import io.gossip.memberlist.internal.table.MemberTable;
 import io.gossip.runtime.EventLoop;
 import io.gossip.runtime.Timer;
-import io.gossip.runtime.internal.Timers;
+import io.gossip.runtime.internal.Tasks;
 import io.gossip.wire.Address;
 import io.gossip.wire.NodeState;
 import java.net.InetSocketAddress;
@@ -221,7 +221,7 @@ public final class Rejoiner implements MemberTable.Listener {
     /** Stops permanently. */
     public void stop() {
         started = false;
-        Timers.cancel(next);
+        Tasks.cancel(next);
     }
 
     /** The reason why this node is alone although it has seeds on other machines, or null. May be called from any thread. */

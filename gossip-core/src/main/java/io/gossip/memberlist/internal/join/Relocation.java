@@ -7,7 +7,7 @@ import io.gossip.memberlist.internal.swim.OwnState;
 import io.gossip.memberlist.internal.table.MemberTable;
 import io.gossip.runtime.EventLoop;
 import io.gossip.runtime.Timer;
-import io.gossip.runtime.internal.Timers;
+import io.gossip.runtime.internal.Tasks;
 import io.gossip.wire.Address;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
@@ -83,7 +83,7 @@ public final class Relocation {
 
     public void stop() {
         stopped = true;
-        Timers.cancel(next);
+        Tasks.cancel(next);
     }
 
     private void review() {

@@ -6,7 +6,7 @@ import io.gossip.memberlist.internal.table.MemberEntry;
 import io.gossip.memberlist.internal.table.PushPullInterval;
 import io.gossip.runtime.EventLoop;
 import io.gossip.runtime.Timer;
-import io.gossip.runtime.internal.Timers;
+import io.gossip.runtime.internal.Tasks;
 import io.gossip.wire.NodeState;
 import java.time.Instant;
 import java.util.HashMap;
@@ -78,7 +78,7 @@ public final class FailureDetector {
 
     public void stop() {
         massFailure.stop();
-        Timers.cancel(nextProbe);
+        Tasks.cancel(nextProbe);
         if (running != null) {
             running.cancel();
             running = null;

@@ -7,7 +7,7 @@ import io.gossip.memberlist.internal.table.MemberEntry;
 import io.gossip.memberlist.internal.table.MemberTable;
 import io.gossip.runtime.EventLoop;
 import io.gossip.runtime.Timer;
-import io.gossip.runtime.internal.Timers;
+import io.gossip.runtime.internal.Tasks;
 import io.gossip.wire.Message.Ack;
 import io.gossip.wire.Message.Ping;
 import io.gossip.wire.NodeState;
@@ -102,7 +102,7 @@ final class MassFailure implements MemberTable.Listener, PendingAcks.Listener {
             tools.pendingAcks().remove(open.sequence());
             open = null;
         }
-        Timers.cancel(next);
+        Tasks.cancel(next);
     }
 
     private void pingNext() {

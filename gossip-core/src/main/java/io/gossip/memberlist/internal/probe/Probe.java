@@ -20,7 +20,7 @@ import io.gossip.runtime.EventLoop;
 import io.gossip.runtime.LogLimiter;
 import io.gossip.runtime.Printable;
 import io.gossip.runtime.Timer;
-import io.gossip.runtime.internal.Timers;
+import io.gossip.runtime.internal.Tasks;
 import io.gossip.transport.Transport;
 import io.gossip.wire.Message.Ack;
 import io.gossip.wire.Message.Ping;
@@ -391,8 +391,8 @@ public final class Probe implements PendingAcks.Listener, Transport.SendListener
         finished = true;
         tools.pendingAcks().remove(sequence);
         inquiry.end();
-        Timers.cancel(timer);
-        Timers.cancel(tcpTimer);
+        Tasks.cancel(timer);
+        Tasks.cancel(tcpTimer);
     }
 
     private EventLoop loop() {

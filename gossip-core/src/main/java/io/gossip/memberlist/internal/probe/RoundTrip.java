@@ -3,7 +3,7 @@ package io.gossip.memberlist.internal.probe;
 import io.gossip.memberlist.internal.link.PendingAcks;
 import io.gossip.runtime.Printable;
 import io.gossip.runtime.Timer;
-import io.gossip.runtime.internal.Timers;
+import io.gossip.runtime.internal.Tasks;
 import io.gossip.transport.Transport;
 import io.gossip.wire.Address;
 import io.gossip.wire.Message.Ack;
@@ -83,6 +83,6 @@ public final class RoundTrip implements PendingAcks.Listener, Transport.SendList
     private void decide() {
         decided = true;
         tools.pendingAcks().remove(sequence);
-        Timers.cancel(timeout);
+        Tasks.cancel(timeout);
     }
 }

@@ -9,7 +9,6 @@ import io.gossip.memberlist.internal.table.MemberEntry;
 import io.gossip.memberlist.internal.table.MemberTable;
 import io.gossip.runtime.EventLoop;
 import io.gossip.wire.Bytes;
-import io.gossip.wire.NodeState;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.HashSet;
@@ -36,7 +35,6 @@ public final class Chains implements Downloads.User {
     /** How long a chain takes to reach all members, even if a deployment delays gossip. */
     static final Duration SPREADING = Duration.ofSeconds(30);
 
-    private final MemberlistConfig config;
     private final EventLoop loop;
     private final MemberTable table;
     private final Downloads downloads;
@@ -47,7 +45,6 @@ public final class Chains implements Downloads.User {
     private long ownNewAt;
 
     public Chains(MemberlistConfig config, EventLoop loop, MemberTable table, Supplier<StreamClient> streams) {
-        this.config = config;
         this.loop = loop;
         this.table = table;
         this.ownNewAt = loop.nanoTime();
@@ -116,11 +113,8 @@ public final class Chains implements Downloads.User {
 
     @Override
     public @Nullable InetSocketAddress anyMember() {
-        List<MemberEntry> members = table.select(
-                1,
-                entry -> entry.state() == NodeState.ALIVE
-                        && entry.versions().has(Capability.FINGERPRINTS)
-                        && !entry.name.equals(config.name()));
+        List<MemberEntry> members =
+                table.selectAlive(1, entry -> entry.versions().has(Capability.FINGERPRINTS));
         return members.isEmpty() ? null : members.get(0).address().socketAddress();
     }
 

@@ -1,5 +1,7 @@
 package io.gossip.memberlist.internal.proof;
 
+import static io.gossip.memberlist.internal.content.Pages.FINGERPRINT_BYTES;
+
 import io.gossip.memberlist.Identities;
 import io.gossip.memberlist.internal.content.Downloads;
 import io.gossip.memberlist.internal.content.Pages;
@@ -16,8 +18,6 @@ import org.jspecify.annotations.Nullable;
  * @param signature of the announcement
  */
 record Proof(Bytes fingerprint, Bytes chain, Bytes signature) {
-
-    static final int FINGERPRINT_BYTES = Pages.FINGERPRINT_BYTES;
 
     /** As the first byte of a length, it would exceed every proof. */
     private static final byte SHORT_FORM = (byte) 0xFF;
@@ -43,11 +43,7 @@ record Proof(Bytes fingerprint, Bytes chain, Bytes signature) {
         }
         return length - first == FINGERPRINT_BYTES
                 ? new Proof(Bytes.of(shown.asBuffer().position(first)), Bytes.EMPTY, Bytes.of(in))
-                : new Proof(fingerprintOf(shown), shown, Bytes.of(in));
-    }
-
-    static Bytes fingerprintOf(Bytes chain) {
-        return Pages.fingerprintOf(chain);
+                : new Proof(Pages.fingerprintOf(shown), shown, Bytes.of(in));
     }
 
     /** The fingerprint and the signature. */

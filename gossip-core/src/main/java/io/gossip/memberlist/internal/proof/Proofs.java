@@ -6,6 +6,7 @@ import io.gossip.internal.ChainedProofs;
 import io.gossip.memberlist.Identities;
 import io.gossip.memberlist.MemberlistConfig;
 import io.gossip.memberlist.internal.content.Downloads;
+import io.gossip.memberlist.internal.content.Pages;
 import io.gossip.memberlist.internal.link.PacketSender;
 import io.gossip.memberlist.internal.report.Warnings;
 import io.gossip.memberlist.internal.table.MemberEntry;
@@ -84,7 +85,7 @@ public final class Proofs {
 
     /** An application's own codec may be older than these fields. */
     private static boolean carriesChains(MessageCodec codec) {
-        Bytes some = Bytes.of(new byte[Proof.FINGERPRINT_BYTES]);
+        Bytes some = Bytes.of(new byte[Pages.FINGERPRINT_BYTES]);
         PushPull sent = Downloads.message(some, some);
         WireOutput out = new WireOutput(0);
         codec.encodeStream(sent, out);
@@ -121,7 +122,7 @@ public final class Proofs {
 
     private static Alive withBlankProof(Alive own, int signatureBytes) {
         Proof blank =
-                new Proof(Bytes.of(new byte[Proof.FINGERPRINT_BYTES]), Bytes.EMPTY, Bytes.of(new byte[signatureBytes]));
+                new Proof(Bytes.of(new byte[Pages.FINGERPRINT_BYTES]), Bytes.EMPTY, Bytes.of(new byte[signatureBytes]));
         return new Alive(Message.MAX_UINT32, own.node(), own.address(), own.meta(), own.versions(), blank.shortForm());
     }
 

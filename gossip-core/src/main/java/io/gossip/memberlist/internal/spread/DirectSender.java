@@ -9,7 +9,7 @@ import io.gossip.memberlist.internal.table.MemberEntry;
 import io.gossip.memberlist.internal.table.MemberTable;
 import io.gossip.runtime.EventLoop;
 import io.gossip.runtime.Timer;
-import io.gossip.runtime.internal.Timers;
+import io.gossip.runtime.internal.Tasks;
 import io.gossip.wire.Address;
 import io.gossip.wire.Bytes;
 import io.gossip.wire.Message;
@@ -180,7 +180,7 @@ public final class DirectSender {
     /** Drops the packets that wait. */
     public void stop() {
         waiting.clear();
-        Timers.cancel(pause);
+        Tasks.cancel(pause);
     }
 
     /** The reason why nothing may be sent to an address, or null. With requireNodeNames, the name of its node must be known. */

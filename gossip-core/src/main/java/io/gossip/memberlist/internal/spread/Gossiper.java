@@ -9,7 +9,7 @@ import io.gossip.memberlist.internal.table.MemberEntry;
 import io.gossip.memberlist.internal.table.MemberTable;
 import io.gossip.runtime.EventLoop;
 import io.gossip.runtime.Timer;
-import io.gossip.runtime.internal.Timers;
+import io.gossip.runtime.internal.Tasks;
 import io.gossip.transport.Transport;
 import io.gossip.wire.Message.Ping;
 import io.gossip.wire.NodeState;
@@ -106,7 +106,7 @@ public final class Gossiper {
             nextRound.cancel();
             nextRound = null;
         }
-        Timers.cancel(nextQueueCheck);
+        Tasks.cancel(nextQueueCheck);
     }
 
     private void round() {
@@ -152,7 +152,7 @@ public final class Gossiper {
         if (stopped || intervalNanos == 0 || fanout == 0 || (nextRound != null && nextRoundAt - at <= 0)) {
             return;
         }
-        Timers.cancel(nextRound);
+        Tasks.cancel(nextRound);
         nextRoundAt = at;
         nextRound = loop.schedule(Math.max(0, at - loop.nanoTime()), this::round);
     }

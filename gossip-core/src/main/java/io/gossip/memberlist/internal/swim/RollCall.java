@@ -12,12 +12,11 @@ import io.gossip.memberlist.internal.table.MemberEntry;
 import io.gossip.memberlist.internal.table.MemberTable;
 import io.gossip.runtime.EventLoop;
 import io.gossip.runtime.Timer;
-import io.gossip.runtime.internal.Timers;
+import io.gossip.runtime.internal.Tasks;
 import io.gossip.wire.Address;
 import io.gossip.wire.Message.Ack;
 import io.gossip.wire.Message.IndirectPing;
 import io.gossip.wire.Message.Ping;
-import io.gossip.wire.NodeState;
 import java.net.InetSocketAddress;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -172,7 +171,7 @@ public final class RollCall {
             ProbeConfig probing = config.probing();
             await(Math.max(waitNanos, probing.interval().toNanos() - waitNanos), () -> end(false));
             IndirectPing request = new IndirectPing(sequence, callee.address, callee.name, false, null, config.name());
-            for (MemberEntry helper : table.select(probing.indirectChecks(), this::mayHelp)) {
+            for (MemberEntry helper : table.selectAlive(probing.indirectChecks(), it -> !it.name.equals(callee.name))) {
                 sender.send(request, helper.address().socketAddress(), PacketSender.NO_LISTENER);
             }
             if (tcp.allows(callee.name)) {
@@ -184,12 +183,6 @@ public final class RollCall {
             if (reply == Pinged.ANSWERED) {
                 end(true);
             }
-        }
-
-        private boolean mayHelp(MemberEntry entry) {
-            return entry.state() == NodeState.ALIVE
-                    && !entry.name.equals(callee.name)
-                    && !entry.name.equals(config.name());
         }
 
         private Ping question() {
@@ -224,7 +217,7 @@ public final class RollCall {
         }
 
         private void cancelTimer() {
-            Timers.cancel(timer);
+            Tasks.cancel(timer);
         }
 
         OpenProbe inspect() {

@@ -64,9 +64,8 @@ public final class SecondOpinion {
         if (self == null || !config.has(Refinement.SECOND_OPINION)) {
             return;
         }
-        List<MemberEntry> others = accuser.equals(self.name)
-                ? List.of()
-                : table.select(1, entry -> entry != self && entry != suspect && entry.state() == NodeState.ALIVE);
+        List<MemberEntry> others =
+                accuser.equals(self.name) ? List.of() : table.selectAlive(1, entry -> entry != suspect);
         others.forEach(other -> send(other, suspect, accuser));
         if (others.isEmpty() || health.score() > 0 || table.count(NodeState.SUSPECT) > 1) {
             send(suspect, suspect, accuser);

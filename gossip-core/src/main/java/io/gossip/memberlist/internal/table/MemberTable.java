@@ -230,6 +230,13 @@ public final class MemberTable {
         return selected;
     }
 
+    /** Like {@link #select}, among the other members that are alive and not suspected. */
+    public List<MemberEntry> selectAlive(int count, Predicate<MemberEntry> eligible) {
+        return select(
+                count,
+                entry -> entry.state() == NodeState.ALIVE && !entry.name.equals(selfName) && eligible.test(entry));
+    }
+
     private static void fill(
             List<MemberEntry> selected, int count, List<MemberEntry> from, int start, Predicate<MemberEntry> eligible) {
         for (int step = 0; step < from.size() && selected.size() < count; step++) {

@@ -10,7 +10,7 @@ import io.gossip.memberlist.internal.report.BadInput;
 import io.gossip.memberlist.internal.table.MemberEntry;
 import io.gossip.runtime.EventLoop;
 import io.gossip.runtime.Timer;
-import io.gossip.runtime.internal.Timers;
+import io.gossip.runtime.internal.Tasks;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -119,7 +119,7 @@ public final class Watches implements ProcessWatch {
 
     public void stop() {
         stopped = true;
-        Timers.cancel(heartbeat);
+        Tasks.cancel(heartbeat);
         names.values().forEach(this::forget);
     }
 

@@ -8,6 +8,7 @@ import io.gossip.runtime.LogLimiter;
 import io.gossip.runtime.NamedList;
 import io.gossip.runtime.Printable;
 import io.gossip.runtime.Timer;
+import io.gossip.runtime.internal.Tasks;
 import io.gossip.serf.Member;
 import io.gossip.serf.MemberStatus;
 import io.gossip.serf.internal.Attached;
@@ -32,7 +33,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -448,16 +448,12 @@ public final class AttachmentTracker implements VersionSearches.Store {
 
     /** Called on any thread. The fingerprint shows that the owner has written the page, whichever member has sent it. */
     private void reject(String owner, WireException why) {
-        try {
-            loop.execute(() -> {
-                Member member = tree.member(owner);
-                if (member != null) {
-                    exchange.rejected(member.address().socketAddress(), why);
-                }
-            });
-        } catch (RejectedExecutionException ended) {
-            log.debug("The node ended before a malformed page was reported", why);
-        }
+        Tasks.executeUnlessClosed(loop, () -> {
+            Member member = tree.member(owner);
+            if (member != null) {
+                exchange.rejected(member.address().socketAddress(), why);
+            }
+        });
     }
 
     private void become(Row row, State state) {

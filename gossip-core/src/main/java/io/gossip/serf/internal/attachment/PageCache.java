@@ -2,7 +2,7 @@ package io.gossip.serf.internal.attachment;
 
 import io.gossip.runtime.EventLoop;
 import io.gossip.runtime.Timer;
-import io.gossip.runtime.internal.Timers;
+import io.gossip.runtime.internal.Tasks;
 import io.gossip.serf.internal.Page;
 import io.gossip.wire.Bytes;
 import java.time.Duration;
@@ -114,6 +114,6 @@ final class PageCache {
 
     void stop() {
         stopped = true;
-        Timers.cancel(laterSweep);
+        Tasks.cancel(laterSweep);
     }
 }

@@ -5,7 +5,7 @@ import io.gossip.memberlist.internal.spread.DirectSender;
 import io.gossip.runtime.EventLoop;
 import io.gossip.runtime.LogLimiter;
 import io.gossip.runtime.Timer;
-import io.gossip.runtime.internal.Timers;
+import io.gossip.runtime.internal.Tasks;
 import io.gossip.serf.SerfConfig;
 import io.gossip.serf.internal.member.Audience;
 import io.gossip.serf.internal.member.Members;
@@ -182,7 +182,7 @@ public final class EventSender {
 
     public void close() {
         closed = true;
-        Timers.cancel(check);
+        Tasks.cancel(check);
     }
 
     private void flush() {

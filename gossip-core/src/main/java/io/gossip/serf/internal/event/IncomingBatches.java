@@ -3,7 +3,7 @@ package io.gossip.serf.internal.event;
 import io.gossip.memberlist.internal.spread.DirectSender;
 import io.gossip.runtime.EventLoop;
 import io.gossip.runtime.Timer;
-import io.gossip.runtime.internal.Timers;
+import io.gossip.runtime.internal.Tasks;
 import io.gossip.serf.internal.listener.MessageListeners;
 import io.gossip.serf.internal.member.Audience;
 import io.gossip.serf.internal.member.MemberRow;
@@ -103,7 +103,7 @@ public final class IncomingBatches {
     }
 
     public void close() {
-        Timers.cancel(pause);
+        Tasks.cancel(pause);
     }
 
     private Waiting decode(Batch batch) throws WireException {

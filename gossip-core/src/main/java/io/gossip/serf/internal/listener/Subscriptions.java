@@ -4,6 +4,7 @@ import io.gossip.runtime.Dispatcher;
 import io.gossip.runtime.EventLoop;
 import io.gossip.runtime.Outbox;
 import io.gossip.runtime.Subscription;
+import io.gossip.runtime.internal.Tasks;
 import io.gossip.serf.Coalescing;
 import io.gossip.serf.Member;
 import io.gossip.serf.MemberEvent;
@@ -155,11 +156,7 @@ public final class Subscriptions {
         Subscription subscription = add(eventListeners, listener);
         Run run = latest;
         if (run != null && run.keepsEarlyEvents) {
-            try {
-                run.loop.execute(run.events::catchUp);
-            } catch (RejectedExecutionException closed) {
-                // a closed node has no events to deliver
-            }
+            Tasks.executeUnlessClosed(run.loop, run.events::catchUp);
         }
         return subscription;
     }

@@ -4,7 +4,7 @@ import io.gossip.memberlist.internal.MemberlistLayer;
 import io.gossip.memberlist.internal.spread.DirectSender;
 import io.gossip.runtime.EventLoop;
 import io.gossip.runtime.Timer;
-import io.gossip.runtime.internal.Timers;
+import io.gossip.runtime.internal.Tasks;
 import io.gossip.serf.MemberStatus;
 import io.gossip.serf.SerfConfig;
 import io.gossip.serf.internal.message.Batch;
@@ -131,7 +131,7 @@ public final class OwnNews {
 
     private void stopWaiting() {
         onKnown = null;
-        Timers.cancel(repetition);
+        Tasks.cancel(repetition);
     }
 
     private void awaitConfirmations(int attempts) {

@@ -2,12 +2,12 @@ package io.gossip.serf.internal.member;
 
 import io.gossip.runtime.EventLoop;
 import io.gossip.runtime.Outbox;
+import io.gossip.runtime.internal.Tasks;
 import io.gossip.serf.Member;
 import io.gossip.serf.MemberStatus;
 import io.gossip.serf.SerfConfig;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 
@@ -55,11 +55,7 @@ final class ReconnectTimeouts {
         asking = true;
         outbox.run(() -> {
             List<Failed> over = failed.stream().filter(this::isOver).toList();
-            try {
-                loop.execute(() -> answered(over, expired));
-            } catch (RejectedExecutionException ended) {
-                // the node has been closed
-            }
+            Tasks.executeUnlessClosed(loop, () -> answered(over, expired));
         });
     }
 

@@ -2,7 +2,7 @@ package io.gossip.serf.internal.query;
 
 import io.gossip.runtime.EventLoop;
 import io.gossip.runtime.Timer;
-import io.gossip.runtime.internal.Timers;
+import io.gossip.runtime.internal.Tasks;
 import io.gossip.serf.QueryResult;
 import io.gossip.serf.internal.message.QueryMessage;
 import io.gossip.serf.internal.message.QueryResponse;
@@ -41,7 +41,7 @@ public final class PendingQueries {
         }
 
         void cancel() {
-            Timers.cancel(timeout);
+            Tasks.cancel(timeout);
         }
 
         void end() {

@@ -10,6 +10,7 @@ import io.gossip.memberlist.Rig;
 import io.gossip.memberlist.Say;
 import io.gossip.memberlist.internal.content.ContentServer;
 import io.gossip.memberlist.internal.content.Downloads;
+import io.gossip.memberlist.internal.content.Pages;
 import io.gossip.memberlist.internal.proof.FakeIdentities.Chained;
 import io.gossip.memberlist.internal.table.Plausibility;
 import io.gossip.wire.Bytes;
@@ -47,9 +48,9 @@ class ChainsTest {
                 .mapToObj(i -> chain(i, 40))
                 .toList();
         others.forEach(chain -> chains.received(list(chain), 1));
-        assertThat(chains.get(Proof.fingerprintOf(identities.chain))).isEqualTo(identities.chain);
+        assertThat(chains.get(Pages.fingerprintOf(identities.chain))).isEqualTo(identities.chain);
         assertThat(others)
-                .filteredOn(chain -> !chains.get(Proof.fingerprintOf(chain)).isEmpty())
+                .filteredOn(chain -> !chains.get(Pages.fingerprintOf(chain)).isEmpty())
                 .hasSizeBetween(Chains.MAX_SPARE / 2, Chains.MAX_SPARE + 1);
     }
 
@@ -57,7 +58,7 @@ class ChainsTest {
     void requestsAreLimitedInNumberAndSize() {
         Peer silent = rig.peer("b").hangsOnStreams();
         for (int i = 0; i < 2_000; i++) {
-            chains.want(Proof.fingerprintOf(chain(i, 40)), List.of(addressOf("b")));
+            chains.want(Pages.fingerprintOf(chain(i, 40)), List.of(addressOf("b")));
             if (i >= 1_000) {
                 chains.fetch();
             }
@@ -72,7 +73,7 @@ class ChainsTest {
     void anotherChainThanTheWantedOneDoesNotEndTheSearch() {
         rig.peer("b").answersStreams(request -> Downloads.message(Bytes.EMPTY, list(chain(1, 400, 400))));
         rig.peer("c").answersStreams(request -> Downloads.message(Bytes.EMPTY, list(identities.chain)));
-        Bytes fingerprint = Proof.fingerprintOf(identities.chain);
+        Bytes fingerprint = Pages.fingerprintOf(identities.chain);
         List<Bytes> found = new ArrayList<>();
         chains.want(fingerprint, List.of(addressOf("b"), addressOf("c")));
         chains.await(fingerprint, found::add);
@@ -100,7 +101,7 @@ class ChainsTest {
     void onlyALimitedNumberOfChainsIsSearchedFor() {
         List<Bytes> ended = new ArrayList<>();
         for (int i = 0; i <= Downloads.MAX_MISSING; i++) {
-            Bytes fingerprint = Proof.fingerprintOf(chain(i, 40));
+            Bytes fingerprint = Pages.fingerprintOf(chain(i, 40));
             chains.want(fingerprint, List.of());
             chains.await(fingerprint, ended::add);
         }
@@ -130,7 +131,7 @@ class ChainsTest {
         SplittableRandom random = new SplittableRandom(2);
         Alive announced = Say.alive("b", 1);
         Bytes full = identities.prove(announced);
-        chains.keep(Proof.fingerprintOf(identities.chain), identities.chain);
+        chains.keep(Pages.fingerprintOf(identities.chain), identities.chain);
         List<Bytes> forms = List.of(full, proofs.inForm(full, true), proofs.inForm(full, false));
         List<Alive> genuine = new ArrayList<>();
         proofs.keepGenuine(forms.stream().map(announced::with).toList(), genuine::addAll);
@@ -161,7 +162,7 @@ class ChainsTest {
                         Bytes.EMPTY,
                         0,
                         List.of(),
-                        Proof.fingerprintOf(chain(1, 40)),
+                        Pages.fingerprintOf(chain(1, 40)),
                         list(chain(1, 40), chain(2, 40, 40))),
                 out);
         int understood = 0;

@@ -3,6 +3,7 @@ package io.gossip.memberlist.internal.proof;
 import io.gossip.internal.ChainedProofs;
 import io.gossip.memberlist.Identities;
 import io.gossip.memberlist.internal.content.Downloads;
+import io.gossip.memberlist.internal.content.Pages;
 import io.gossip.wire.Bytes;
 import io.gossip.wire.Message.Alive;
 import java.nio.ByteBuffer;
@@ -82,7 +83,7 @@ class FakeIdentities implements Identities {
                 + announcement.incarnation()
                 + announcement.meta().hashCode()
                 + Downloads.take(chain.asBuffer(), 32).hashCode();
-        Bytes hash = Proof.fingerprintOf(Bytes.of(signed.getBytes(StandardCharsets.UTF_8)));
+        Bytes hash = Pages.fingerprintOf(Bytes.of(signed.getBytes(StandardCharsets.UTF_8)));
         return Bytes.of(Arrays.copyOf(hash.toArray(), SIGNATURE_BYTES));
     }
 

@@ -12,6 +12,7 @@ import io.gossip.memberlist.RecordedApplication;
 import io.gossip.memberlist.RecordedMetrics;
 import io.gossip.memberlist.Say;
 import io.gossip.memberlist.internal.content.Downloads;
+import io.gossip.memberlist.internal.content.Pages;
 import io.gossip.memberlist.internal.proof.FakeIdentities.Chained;
 import io.gossip.testing.RecordedLog;
 import io.gossip.virtual.DirectDispatcher;
@@ -181,7 +182,7 @@ class ProofsTest {
         Member old = join(new FakeIdentities(chain(0, 500), true));
         join(new Chained(chain(1, 900, 900), true), old);
         Member last = join(new Chained(chain(2, 500), true), old);
-        assertThat(last.fetched).containsExactly(Proof.fingerprintOf(chain(1, 900, 900)));
+        assertThat(last.fetched).containsExactly(Pages.fingerprintOf(chain(1, 900, 900)));
         assertThat(members).allMatch(member -> member.node.aliveCount() == 3);
         assertThat(log.messagesOf("Proofs"))
                 .singleElement()
@@ -306,7 +307,7 @@ class ProofsTest {
             sent.add(message);
             if (message instanceof PushPull state) {
                 for (ByteBuffer in = state.wanted().asBuffer(); in.hasRemaining(); ) {
-                    fetched.add(Downloads.take(in, Proof.FINGERPRINT_BYTES));
+                    fetched.add(Downloads.take(in, Pages.FINGERPRINT_BYTES));
                 }
                 if (!codecCarriesChains) {
                     codec.encodeStream(new PushPull(state.join(), state.nodes(), state.userState(), 0), out);
