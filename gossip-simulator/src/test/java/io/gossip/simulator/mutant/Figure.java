@@ -172,10 +172,6 @@ public enum Figure {
         return writes.get();
     }
 
-    private static Life first(Simulation simulation) {
-        return simulation.host(0).life().orElseThrow();
-    }
-
     private static List<Pod> pods(Simulation simulation) {
         return simulation.running().stream()
                 .flatMap(life -> life.pod().stream())

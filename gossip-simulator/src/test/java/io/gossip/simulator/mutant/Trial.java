@@ -36,7 +36,7 @@ public record Trial(Layer layer, int nodes, String faults, int from, int seconds
     /**
      * Runs a trial with the classes of this class's loader, which shares no other types than the JDK's with the caller.
      *
-     * @return the figure, and the packets and bytes that were sent in a second for each node
+     * @return the figure, and the packets and bytes that were sent in a second for each host
      */
     public static double[] run(
             String layer, int nodes, String faults, int from, int seconds, String figure, long seed) {
@@ -61,7 +61,8 @@ public record Trial(Layer layer, int nodes, String faults, int from, int seconds
         Duration end = simulation.elapsed().plusSeconds(seconds);
         double value = figure.measure(simulation, Duration.ofSeconds(seconds));
         simulation.advance(end.minus(simulation.elapsed()));
-        return new double[] {value, traffic.packets / nodes / seconds, traffic.bytes / nodes / seconds};
+        int hostSeconds = simulation.hosts().size() * seconds;
+        return new double[] {value, traffic.packets / hostSeconds, traffic.bytes / hostSeconds};
     }
 
     private Simulation cluster(Chance chance) {
