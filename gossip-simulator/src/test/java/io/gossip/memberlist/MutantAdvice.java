@@ -112,6 +112,14 @@ public final class MutantAdvice {
         }
     }
 
+    /** S9: does not report that a member is gone. */
+    public static final class Tactful {
+        @Advice.OnMethodEnter(skipOn = Advice.OnNonDefaultValue.class)
+        static boolean enter(@Advice.Argument(1) Node node) {
+            return !node.state().isMember();
+        }
+    }
+
     /** S10: gives back twice the time. */
     public static final class Generous {
         @Advice.OnMethodExit
@@ -182,12 +190,12 @@ public final class MutantAdvice {
         static boolean enter(
                 @Advice.Argument(0) InetSocketAddress source,
                 @Advice.Argument(1) String accused,
-                @Advice.FieldValue("selfName") String selfName,
+                @Advice.FieldValue("config") MemberlistConfig config,
                 @Advice.FieldValue("table") MemberTable table,
                 @Advice.FieldValue("sender") PacketSender sender,
                 @Advice.FieldValue(value = "told", readOnly = false) boolean told) {
-            MemberEntry self = table.get(selfName);
-            if (!accused.equals(selfName) || self.state() != NodeState.ALIVE) {
+            MemberEntry self = table.self();
+            if (!accused.equals(config.name()) || self.state() != NodeState.ALIVE) {
                 return false;
             }
             if (!told) {

@@ -77,7 +77,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
-import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
@@ -120,7 +119,6 @@ public final class NodeParts implements Transport.Handler, MemberlistLayer {
     public final StreamServer streamServer;
     public final @Nullable PacketKeys packetKeys;
     private final MemberlistConfig config;
-    private final IntSupplier longestBroadcast;
 
     /**
      * Creates all components without starting them.
@@ -143,8 +141,6 @@ public final class NodeParts implements Transport.Handler, MemberlistLayer {
         PacketFraming packets = new PacketFraming(config.framing(), codec, environment.nonces());
         PortMask ports =
                 new PortMask(config.protocolVersion(), transport.localAddress().getPort());
-        this.longestBroadcast =
-                () -> PacketSender.longestBroadcast(config.gossip().packetSize(), packets);
         this.metrics = new GuardedMetrics(reports, new LogLimiter(loop));
         this.warnings = new Warnings(loop);
         this.badInput = new BadInput(warnings, new LogLimiter(loop), metrics);
@@ -306,7 +302,7 @@ public final class NodeParts implements Transport.Handler, MemberlistLayer {
         BroadcastQueue queue = new BroadcastQueue(
                 sender::encode,
                 config.gossip().retransmitMultiplier(),
-                longestBroadcast,
+                () -> sender.longestBroadcast(config.gossip().packetSize()),
                 table::size,
                 gossiper::newsQueued);
         queues.add(queue);

@@ -94,21 +94,9 @@ public record Attachment(Kind kind, Bytes root, Map<Bytes, Page> pages) {
     }
 
     /**
-     * An attachment with instances.
-     *
-     * @param parts at most {@link #MAX_PAGES} pages of at most {@link Pages#MAX_BYTES} bytes
-     * @return the attachment
-     */
-    public static Attachment ofInstances(List<Bytes> parts) {
-        return ofInstancePages(parts.stream()
-                .map(part -> Map.entry(Pages.fingerprintOf(part), new Page(part)))
-                .toList());
-    }
-
-    /**
      * An attachment with instances, of pages whose fingerprints are known.
      *
-     * @param parts as for {@link #ofInstances}, each after its fingerprint
+     * @param parts at most {@link #MAX_PAGES} pages of at most {@link Pages#MAX_BYTES} bytes, each after its fingerprint
      * @return the attachment
      */
     public static Attachment ofInstancePages(List<Map.Entry<Bytes, Page>> parts) {

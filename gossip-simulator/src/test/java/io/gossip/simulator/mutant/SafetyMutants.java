@@ -105,7 +105,7 @@ final class SafetyMutants {
                 new Mutant(
                         "S9",
                         "deaths are not reported",
-                        replace("Application.left", StubMethod.INSTANCE),
+                        weave("Application.changed", MutantAdvice.Tactful.class),
                         "nodes 8" + CUTS,
                         1),
                 new Mutant(

@@ -105,31 +105,8 @@ public final class Application {
         onNewSnapshot.accept(name);
     }
 
-    public void joined(Node node) {
-        changed(Kind.JOINED, node);
-    }
-
-    public void updated(Node node) {
-        changed(Kind.UPDATED, node);
-    }
-
-    public void reannounced(Node node) {
-        changed(Kind.REANNOUNCED, node);
-    }
-
-    public void suspected(Node node) {
-        changed(Kind.SUSPECTED, node);
-    }
-
-    public void refused(Node node) {
-        changed(Kind.REFUSED, node);
-    }
-
-    public void left(Node node) {
-        changed(Kind.LEFT, node);
-    }
-
-    private void changed(Kind kind, Node node) {
+    /** Tells the application, and the parts of this node that follow its members, of a change. */
+    public void changed(Kind kind, Node node) {
         changes++;
         onNewSnapshot.accept(node.name());
         MemberChange change = new MemberChange(kind, node);

@@ -47,8 +47,7 @@ import org.slf4j.LoggerFactory;
  * has just joined, therefore starts the next exchange early, and repeats that until it learns little new. This never
  * happens in a cluster that does not grow.
  *
- * <p>Without that rule, 50 nodes that join at once need 35 to 60 s in one try of eight. If every member started an
- * exchange after every join, each newcomer would cost as many push/pulls as there are members.
+ * <p>If every member started an exchange after every join instead, each newcomer would cost as many push/pulls as there are members.
  *
  * <p>memberlist gossips every member that a new node finds in its first state: megabytes in a large cluster, about
  * members that the others know already. Here a new node skips that if all of them get news directly and make early

@@ -80,9 +80,9 @@ public final class PacketSender {
         };
     }
 
-    /** The length of the longest message that gossip can carry with the given settings. */
-    public static int longestBroadcast(int packetSize, PacketFraming framing) {
-        return packetSize - framing.gossipOverhead() - BROADCAST_OVERHEAD;
+    /** The length of the longest message that gossip can carry in packets of this size. */
+    public int longestBroadcast(int size) {
+        return size - framing.gossipOverhead() - BROADCAST_OVERHEAD;
     }
 
     /** Encodes a message as it appears in a packet. */
@@ -100,7 +100,7 @@ public final class PacketSender {
 
     /** The length of the longest user message that gossip can carry. */
     public int longestGossip() {
-        return longestBroadcast(packetSize, framing) - TYPE_BYTES;
+        return longestBroadcast(packetSize) - TYPE_BYTES;
     }
 
     /** The length of the longest user message that fits into a packet of its own, which has no checksum. */
@@ -171,7 +171,7 @@ public final class PacketSender {
         if (size >= packetSize) {
             return packetSize;
         }
-        int longest = longestBroadcast(size, framing);
+        int longest = longestBroadcast(size);
         return queues.stream().anyMatch(queue -> queue.longestQueued() > longest) ? packetSize : size;
     }
 

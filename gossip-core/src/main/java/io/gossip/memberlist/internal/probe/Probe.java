@@ -309,7 +309,7 @@ public final class Probe implements PendingAcks.Listener, Transport.SendListener
 
     private void reportRefusal() {
         if (inquiry.isUnheard()) {
-            tools.membership().refusedHere(accusation(true));
+            tools.membership().refused(accusation(true), false);
         } else {
             accuse(accusation(true));
         }

@@ -122,7 +122,9 @@ public final class Gossiper {
         lastRoundAt = now;
         List<MemberEntry> targets = table.select(fanout, entry -> mayBeTold(entry, now));
         if (targets.isEmpty()) {
-            queues.forEach(hasLeft() ? queue -> queue.prune(0) : BroadcastQueue::finishTold);
+            // A node that has left meets no new members, so it keeps no updates for them.
+            MemberEntry self = table.get(selfName);
+            queues.forEach(self != null && self.isGone() ? queue -> queue.prune(0) : BroadcastQueue::finishTold);
             return; // the next node that appears is an update, which starts the rounds again
         }
         for (MemberEntry target : targets) {
@@ -155,12 +157,6 @@ public final class Gossiper {
         Tasks.cancel(nextRound);
         nextRoundAt = at;
         nextRound = loop.schedule(Math.max(0, at - loop.nanoTime()), this::round);
-    }
-
-    /** Whether this node has left. It meets no new members then, so it does not keep updates for them. */
-    private boolean hasLeft() {
-        MemberEntry self = table.get(selfName);
-        return self != null && self.isGone();
     }
 
     /** A ping by name for nodes that may be gone. Its sequence number does not matter, because the ack is ignored. */

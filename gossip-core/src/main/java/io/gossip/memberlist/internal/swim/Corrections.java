@@ -39,8 +39,6 @@ public final class Corrections {
 
     private final MemberlistConfig config;
     private final EventLoop loop;
-    private final boolean silent;
-    private final String selfName;
     private final MemberTable table;
     private final PacketSender sender;
     private final Proofs proofs;
@@ -52,8 +50,6 @@ public final class Corrections {
     public Corrections(MemberlistConfig config, EventLoop loop, MemberTable table, PacketSender sender, Proofs proofs) {
         this.config = config;
         this.loop = loop;
-        this.silent = !config.has(Refinement.CORRECTION);
-        this.selfName = config.name();
         this.table = table;
         this.sender = sender;
         this.proofs = proofs;
@@ -62,8 +58,8 @@ public final class Corrections {
     /** Starts the next packet. */
     public void nextPacket() {
         wronged = null;
-        told = silent;
-        returnerTold = silent;
+        told = !config.has(Refinement.CORRECTION);
+        returnerTold = told;
     }
 
     /** Called when a packet says that a node is suspect or dead. */
@@ -72,7 +68,7 @@ public final class Corrections {
         if (entry == null || entry.secret() || entry.state() != NodeState.ALIVE) {
             return;
         }
-        boolean aboutSelf = node.equals(selfName);
+        boolean aboutSelf = node.equals(config.name());
         boolean refuted = incarnation < entry.incarnation();
         if (aboutSelf && refuted) {
             tell(accuser, source, entry);
@@ -115,7 +111,7 @@ public final class Corrections {
     private Suspect objection(Alive announced) {
         MemberEntry entry = table.get(announced.node());
         if (entry == null
-                || entry.name.equals(selfName)
+                || entry.name.equals(config.name())
                 || !entry.isGone()
                 || (announced.incarnation() > FIRST_INCARNATION
                         && entry.isToldNews(

@@ -6,6 +6,7 @@ import io.gossip.memberlist.MemberlistConfig;
 import io.gossip.memberlist.MemberlistMetrics;
 import io.gossip.memberlist.Refinement;
 import io.gossip.memberlist.internal.delegate.Application;
+import io.gossip.memberlist.internal.delegate.MemberChange.Kind;
 import io.gossip.memberlist.internal.proof.Proofs;
 import io.gossip.memberlist.internal.table.MemberEntry;
 import io.gossip.memberlist.internal.table.MemberTable;
@@ -114,7 +115,7 @@ public final class Membership {
                 MemberEntry entry = add(message);
                 entry.incarnation(message.incarnation());
                 table.changeState(entry, NodeState.ALIVE, loop.nanoTime());
-                application.joined(entry.snapshot());
+                application.changed(Kind.JOINED, entry.snapshot());
             }
         }
     }
@@ -161,13 +162,8 @@ public final class Membership {
         } else if (origin != Origin.COMMON_KNOWLEDGE) {
             broadcast(message.node(), proofs.forGossip(message), sent);
         }
-        if (!before.isMember()) {
-            application.joined(entry.snapshot());
-        } else if (metaChanged) {
-            application.updated(entry.snapshot());
-        } else {
-            application.reannounced(entry.snapshot());
-        }
+        Kind ofMember = metaChanged ? Kind.UPDATED : Kind.REANNOUNCED;
+        application.changed(before.isMember() ? ofMember : Kind.JOINED, entry.snapshot());
     }
 
     /** Applies this node's refutation, which changes nothing but its incarnation (section 7.6). */
@@ -176,7 +172,7 @@ public final class Membership {
         self.incarnation(incarnation);
         storeProof(self, proofs.prove(self.announcement()));
         broadcast(self.name, proofs.forGossip(self.announcement()), NOTHING);
-        application.reannounced(self.snapshot());
+        application.changed(Kind.REANNOUNCED, self.snapshot());
     }
 
     /** Keeps this node out of the states that it sends, until it announces itself again. */
@@ -211,9 +207,9 @@ public final class Membership {
      * neither starts nor confirms a suspicion, and the member is not declared dead any earlier. It counts once for each
      * incarnation.
      *
-     * @param forward whether other nodes are told
+     * @param forward whether other nodes are told; not if no helper could check the refusal
      */
-    private void refused(Suspect notice, boolean forward) {
+    public void refused(Suspect notice, boolean forward) {
         MemberEntry entry = table.get(notice.node());
         if (entry == null
                 || entry.state() != NodeState.ALIVE
@@ -224,7 +220,7 @@ public final class Membership {
         long untilVerdict = REFUSAL_INTERVALS * config.probing().interval().toNanos();
         entry.refusedUntil(loop.schedule(untilVerdict, () -> {
             entry.forgetReporters();
-            application.reannounced(entry.snapshot());
+            application.changed(Kind.REANNOUNCED, entry.snapshot());
         }));
         entry.reportedBy(notice.from());
         log.debug(
@@ -235,12 +231,7 @@ public final class Membership {
             // Without a name, so that it does not replace other queued updates about this node.
             broadcasts.add(null, notice, NOTHING);
         }
-        application.refused(entry.snapshot());
-    }
-
-    /** Applies a refusal that no helper could check, without telling other nodes. */
-    public void refusedHere(Suspect notice) {
-        refused(notice, false);
+        application.changed(Kind.REFUSED, entry.snapshot());
     }
 
     /** Applies a suspect message (section 7.4). */
@@ -296,7 +287,7 @@ public final class Membership {
         entry.incarnation(message.incarnation());
         entry.reportedBy(reporter);
         table.changeState(entry, NodeState.SUSPECT, loop.nanoTime());
-        application.suspected(entry.snapshot());
+        application.changed(Kind.SUSPECTED, entry.snapshot());
         entry.suspicion(suspicionOf(entry, message.from(), expected));
         log.debug("'{}' suspected by '{}'", Printable.of(message.node()), Printable.of(message.from()));
     }
@@ -334,7 +325,7 @@ public final class Membership {
         entry.suspicion(null);
         table.changeState(entry, state, loop.nanoTime());
         expectFewerConfirmations();
-        application.left(entry.snapshot());
+        application.changed(Kind.LEFT, entry.snapshot());
     }
 
     /** Suspects a member that does not answer and that another node does not list. Nodes that have forgotten it cannot confirm that. */

@@ -200,7 +200,7 @@ class PacketSenderTest {
     @CsvSource({"'', false, 1391", "'', true, 1362", "blue, false, 1385", "blue, true, 1356"})
     void knowsTheLongestPieceThatGossipCanCarry(String label, boolean encrypted, int longest) {
         rig = new Rig(settings -> settings.framing(framing(label, encrypted)));
-        assertThat(PacketSender.longestBroadcast(1400, rig.packets)).isEqualTo(longest);
+        assertThat(rig.sender.longestBroadcast(1400)).isEqualTo(longest);
         MemberEntry b = member("b", Say.VERSIONS);
         assertThat(rig.news.addEncoded("big", Bytes.of(filled(longest)), () -> {}))
                 .isTrue();

@@ -11,7 +11,6 @@ import io.gossip.memberlist.Peer;
 import io.gossip.memberlist.Refinement;
 import io.gossip.memberlist.Rig;
 import io.gossip.memberlist.Say;
-import io.gossip.memberlist.internal.link.PacketSender;
 import io.gossip.wire.Message;
 import io.gossip.wire.Message.Ping;
 import io.gossip.wire.Message.User;
@@ -203,7 +202,7 @@ class GossiperTest {
         Peer b = rig.peer("b");
         rig.intake.dead(dead("b", 1, "c"));
         quiet();
-        int longest = PacketSender.longestBroadcast(rig.config.gossip().packetSize(), rig.packets);
+        int longest = rig.sender.longestBroadcast(rig.config.gossip().packetSize());
         tell("x".repeat(longest - 1));
         rig.time.runUntilIdle();
         assertThat(b.heard).extracting(heard -> heard.wholePacket().size()).containsExactly(1);

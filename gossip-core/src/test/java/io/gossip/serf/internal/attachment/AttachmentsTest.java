@@ -9,11 +9,13 @@ import io.gossip.discovery.ServiceInstance;
 import io.gossip.discovery.internal.LargeMetadata;
 import io.gossip.discovery.internal.ProxiedInstance;
 import io.gossip.discovery.internal.ProxiedInstances;
+import io.gossip.memberlist.internal.content.Pages;
 import io.gossip.serf.MemberStatus;
 import io.gossip.serf.Serf;
 import io.gossip.serf.Tags;
 import io.gossip.serf.VirtualCluster;
 import io.gossip.serf.internal.Attachment;
+import io.gossip.serf.internal.Page;
 import io.gossip.testing.Allocation;
 import io.gossip.testing.RecordedLog;
 import io.gossip.virtual.VirtualNetwork;
@@ -215,7 +217,7 @@ class AttachmentsTest {
         @Test
         void malformedContentAndFingerprintsLeaveTheTags() {
             attach(a, Attachment.ofMetadata(Bytes.of(new byte[] {(byte) 0xDF, 0x7F, 0, 0, 0})));
-            attach(a, Attachment.ofInstances(List.of(Bytes.of(new byte[] {(byte) 0x9A, 1, 2}))));
+            attach(a, ofInstances(List.of(Bytes.of(new byte[] {(byte) 0x9A, 1, 2}))));
             b.setTags(Map.of("service", "billing", "port", "80", "gossip-metadata", "?"));
             pass();
 
@@ -231,7 +233,7 @@ class AttachmentsTest {
                     attach(a, Attachment.ofMetadata(Bytes.of(new byte[] {(byte) 0xDF, 0x7F, 0, 0, i})));
                     pass();
                 }
-                attach(b, Attachment.ofInstances(List.of(Bytes.of(new byte[] {(byte) 0x9A, 1, 2}))));
+                attach(b, ofInstances(List.of(Bytes.of(new byte[] {(byte) 0x9A, 1, 2}))));
                 pass();
                 assertThat(new ProxiedInstances(caller).all()).isEmpty();
                 pass();
@@ -522,5 +524,11 @@ class AttachmentsTest {
                 .ints(length, '!', '~')
                 .collect(StringBuilder::new, StringBuilder::appendCodePoint, StringBuilder::append)
                 .toString();
+    }
+
+    static Attachment ofInstances(List<Bytes> parts) {
+        return Attachment.ofInstancePages(parts.stream()
+                .map(part -> Map.entry(Pages.fingerprintOf(part), new Page(part)))
+                .toList());
     }
 }

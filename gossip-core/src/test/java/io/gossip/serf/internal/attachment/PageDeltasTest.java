@@ -112,7 +112,7 @@ class PageDeltasTest {
         for (int at = 0; at < content.length(); at += pageLength) {
             parts.add(ascii(content.substring(at, Math.min(content.length(), at + pageLength))));
         }
-        Attachment attachment = Attachment.ofInstances(parts);
+        Attachment attachment = AttachmentsTest.ofInstances(parts);
         return Version.of(attachment.kind(), attachment.root(), attachment.pages()::get);
     }
 
