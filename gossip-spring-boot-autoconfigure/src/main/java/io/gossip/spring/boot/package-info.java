@@ -1,10 +1,9 @@
 /**
- * The gossip node of a Spring Boot application: its settings, its start, and its leave at shutdown.
+ * Runs the gossip node of a Spring Boot application: its settings, its start, and its leave at shutdown. Start with
+ * {@link io.gossip.spring.boot.GossipAutoConfiguration}.
  *
- * <p>Start at {@link io.gossip.spring.boot.GossipAutoConfiguration}. The packages below connect the node with Spring:
- * {@code discovery}, {@code registry}, {@code loadbalancer}, {@code grpc}, {@code bus}, {@code config},
- * {@code event}, {@code actuate}, {@code test} and {@code diagnostics}. They depend on this package. This package depends on none of
- * them except {@code event}, which in turn depends neither on this package nor on Spring Cloud.
+ * <p>The packages below connect the node with Spring, and depend on this one. This package depends on none of them
+ * except {@code event} and {@code internal}.
  */
 @NullMarked
 package io.gossip.spring.boot;

@@ -1,4 +1,7 @@
-/** The node for operators: health, meters and the endpoint {@code gossip}. */
+/**
+ * Shows the node to operators: its health, its meters, the cluster page and the endpoints. Start with
+ * {@code GossipEndpoint}.
+ */
 @NullMarked
 package io.gossip.spring.boot.actuate;
 

@@ -1,4 +1,6 @@
-/** Explains failed starts and how to fix them. */
+/**
+ * Explains why a start has failed, and how to fix it. Start with {@code ConfigurationFailureAnalyzer}.
+ */
 @NullMarked
 package io.gossip.spring.boot.diagnostics;
 

@@ -1,4 +1,7 @@
-/** Spring Cloud's {@code DiscoveryClient}, blocking and reactive, and the heartbeat event. */
+/**
+ * Offers the services of the cluster through Spring Cloud's {@code DiscoveryClient}, together with those of other
+ * registries, and announces their changes. Start with {@code GossipDiscoveryClient}, then read {@code Registries}.
+ */
 @NullMarked
 package io.gossip.spring.boot.discovery;
 

@@ -1,4 +1,7 @@
-/** Application events about the members of the cluster. */
+/**
+ * Publishes the changes of members and the cluster's user events as application events, and passes queries to the
+ * application's handlers. Start with {@code GossipEventPublisher}.
+ */
 @NullMarked
 package io.gossip.spring.boot.event;
 

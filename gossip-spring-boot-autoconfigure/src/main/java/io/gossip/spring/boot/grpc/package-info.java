@@ -1,4 +1,7 @@
-/** Registers gRPC servers with their port, and resolves the targets {@code gossip:///service} of gRPC clients. */
+/**
+ * Registers gRPC servers with their port, and finds the instances for targets such as {@code gossip:///billing}. Start
+ * with {@code GossipGrpcAutoConfiguration}.
+ */
 @NullMarked
 package io.gossip.spring.boot.grpc;
 

@@ -1,4 +1,9 @@
-/** Helpers that several packages share. Not API: these types can change in any release. */
+/**
+ * Holds the small types that several packages of the starter share. Start with {@code SelfReport}, which says what an
+ * instance tells its callers.
+ *
+ * <p>Not API: these types can change in any release.
+ */
 @NullMarked
 package io.gossip.spring.boot.internal;
 

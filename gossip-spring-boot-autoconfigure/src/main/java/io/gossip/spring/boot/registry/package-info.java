@@ -1,7 +1,6 @@
 /**
- * Registers this application as a service: when, with which port, and until when.
- *
- * <p>Start at {@link io.gossip.spring.boot.registry.GossipAutoServiceRegistration}.
+ * Registers this application as a service: when, with which port, and until when. Start with
+ * {@link io.gossip.spring.boot.registry.GossipAutoServiceRegistration}.
  */
 @NullMarked
 package io.gossip.spring.boot.registry;

@@ -1,6 +1,6 @@
 /**
- * Support for tests of applications: their nodes stay out of real clusters, and {@link io.gossip.spring.boot.test.VirtualMembers} lets them
- * see other members.
+ * Keeps the nodes of an application's tests out of real clusters, and lets them see other members. Start with
+ * {@link io.gossip.spring.boot.test.VirtualMembers}.
  */
 @NullMarked
 package io.gossip.spring.boot.test;

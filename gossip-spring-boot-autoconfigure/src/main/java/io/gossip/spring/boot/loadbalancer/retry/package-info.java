@@ -1,4 +1,7 @@
-/** Repeats balanced calls on another instance if the connection was refused. */
+/**
+ * Repeats balanced calls on another instance if the connection was refused, with one adapter for each HTTP client.
+ * Start with {@code RefusedCalls}.
+ */
 @NullMarked
 package io.gossip.spring.boot.loadbalancer.retry;
 

@@ -1,6 +1,7 @@
 /**
  * Chooses the instance for each call, in place of Spring Cloud's round robin. Start with {@code RankingLoadBalancer}.
- * Not API: these types can change in any release.
+ *
+ * <p>Not API: these types can change in any release.
  */
 @NullMarked
 package io.gossip.spring.boot.loadbalancer.internal.choice;
