@@ -4,7 +4,7 @@ import io.gossip.internal.ProcessWatch;
 import io.gossip.spring.boot.GossipProperties;
 import io.gossip.spring.boot.discovery.GossipServiceInstance;
 import io.gossip.spring.boot.internal.Outcome;
-import io.gossip.spring.boot.loadbalancer.internal.Address;
+import io.gossip.spring.boot.loadbalancer.internal.InstanceAddress;
 import io.gossip.spring.boot.loadbalancer.internal.BalancedService;
 import io.gossip.spring.boot.loadbalancer.internal.BalancedServices;
 import io.gossip.spring.boot.loadbalancer.internal.Connectivity;
@@ -79,7 +79,7 @@ public class ChoiceBenchmark extends MicroBenchmark {
         ServiceInstance chosen = Objects.requireNonNull(
                 Objects.requireNonNull(balancer.choose(request).block()).getServer());
         Object call = new Object();
-        service.judge().started(Address.of(chosen), call);
+        service.judge().started(InstanceAddress.of(chosen), call);
         service.ended(call, chosen.getPort() <= sick ? Outcome.FAILED : Outcome.SUCCEEDED);
         return chosen;
     }

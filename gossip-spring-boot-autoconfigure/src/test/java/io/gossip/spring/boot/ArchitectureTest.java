@@ -11,6 +11,11 @@ import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.domain.JavaModifier;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
@@ -77,5 +82,22 @@ class ArchitectureTest {
         assertThat(classes.stream().map(JavaClass::getPackage).distinct())
                 .allSatisfy(javaPackage -> assertThat(javaPackage.isAnnotatedWith(NullMarked.class))
                         .isTrue());
+    }
+
+    @Test
+    void noTwoClassesShareASimpleName() {
+        assertThat(classes.stream().map(JavaClass::getSimpleName))
+                .filteredOn(name -> !name.isEmpty() && !name.equals("package-info"))
+                .doesNotHaveDuplicates();
+    }
+
+    @Test
+    void noPackageHasMoreThan25FilesThatAreNotApi() throws IOException {
+        List<String> api = Files.readAllLines(Path.of("api.txt"));
+
+        assertThat(classes.stream()
+                        .filter(type -> type.isTopLevelClass() && !api.contains(type.getName()))
+                        .collect(Collectors.groupingBy(JavaClass::getPackageName, Collectors.counting())))
+                .allSatisfy((name, files) -> assertThat(files).as(name).isLessThanOrEqualTo(25));
     }
 }

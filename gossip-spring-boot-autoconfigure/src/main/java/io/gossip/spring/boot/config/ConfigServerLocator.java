@@ -113,7 +113,7 @@ final class ConfigServerLocator
             known = registered.isEmpty() ? test.instances(serviceId, log) : registered;
             return known;
         }
-        Answer cluster = started == null ? seeds(serviceId, binder) : ownNode(started, serviceId);
+        Servers cluster = started == null ? seeds(serviceId, binder) : ownNode(started, serviceId);
         List<ServiceInstance> found = cluster.instances.isEmpty() ? elsewhere.get() : cluster.instances;
         if (!found.isEmpty()) {
             known = found;
@@ -123,24 +123,24 @@ final class ConfigServerLocator
         return known;
     }
 
-    private static Answer seeds(String serviceId, Binder binder) {
+    private static Servers seeds(String serviceId, Binder binder) {
         try {
-            return Answer.of(EarlyLookup.services(binder, serviceId), serviceId);
+            return Servers.of(EarlyLookup.services(binder, serviceId), serviceId);
         } catch (UncheckedIOException e) {
-            return new Answer(List.of(), String.valueOf(e.getMessage()));
+            return new Servers(List.of(), String.valueOf(e.getMessage()));
         }
     }
 
-    private static Answer ownNode(ApplicationContext started, String serviceId) {
+    private static Servers ownNode(ApplicationContext started, String serviceId) {
         ServiceCatalog catalog = started.getBeanProvider(ServiceCatalog.class).getIfAvailable();
-        return Answer.of(catalog == null ? Catalog.EMPTY : catalog.current(), serviceId);
+        return Servers.of(catalog == null ? Catalog.EMPTY : catalog.current(), serviceId);
     }
 
     /** The instances of a service, or why there are none. */
-    private record Answer(List<ServiceInstance> instances, String whyNone) {
+    private record Servers(List<ServiceInstance> instances, String whyNone) {
 
-        static Answer of(Catalog catalog, String serviceId) {
-            return new Answer(
+        static Servers of(Catalog catalog, String serviceId) {
+            return new Servers(
                     ConfigServerLocator.instances(catalog, serviceId), "the cluster offers " + catalog.services());
         }
     }

@@ -158,7 +158,7 @@ final class MissingLoadBalancer implements SmartInitializingSingleton {
     /** The reactive gateway also has routes in code and in stores. It announces when it has read them. */
     @Configuration(proxyBeanMethods = false)
     @ConditionalOnClass(RefreshRoutesResultEvent.class)
-    static class Routes {
+    static class ReactiveGateway {
 
         @Bean
         ApplicationListener<RefreshRoutesResultEvent> gossipRoutesWithoutLoadBalancer(MissingLoadBalancer missing) {

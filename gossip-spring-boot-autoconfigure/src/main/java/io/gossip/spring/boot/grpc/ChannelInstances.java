@@ -2,7 +2,7 @@ package io.gossip.spring.boot.grpc;
 
 import io.gossip.spring.boot.GossipProperties;
 import io.gossip.spring.boot.internal.Outcome;
-import io.gossip.spring.boot.loadbalancer.internal.Address;
+import io.gossip.spring.boot.loadbalancer.internal.InstanceAddress;
 import io.gossip.spring.boot.loadbalancer.internal.BalancedService;
 import io.gossip.spring.boot.loadbalancer.internal.sickness.Judge;
 import io.gossip.spring.boot.loadbalancer.internal.sickness.Ruling;
@@ -39,13 +39,13 @@ final class ChannelInstances {
     record Choice(List<ServiceInstance> instances, List<EquivalentAddressGroup> addresses, boolean leavesOutSome) {}
 
     private final BalancedService service;
-    private final Judge<Address> judge;
+    private final Judge<InstanceAddress> judge;
     private final AtomicInteger turns = new AtomicInteger();
 
     private Map<ServiceInstance, EquivalentAddressGroup> addresses = Map.of();
     private volatile List<ServiceInstance> all = List.of();
-    private volatile Map<SocketAddress, Address> byAddress = Map.of();
-    private volatile Set<Address> leftOut = Set.of();
+    private volatile Map<SocketAddress, InstanceAddress> byAddress = Map.of();
+    private volatile Set<InstanceAddress> leftOut = Set.of();
 
     ChannelInstances(String service, GossipProperties.Loadbalancer settings, LongSupplier nanoTime) {
         this.judge = new Judge<>(nanoTime, () -> ThreadLocalRandom.current().nextDouble());
@@ -55,9 +55,9 @@ final class ChannelInstances {
 
     /** Replaces the instances to choose from. */
     void list(Map<ServiceInstance, EquivalentAddressGroup> addresses) {
-        Map<SocketAddress, Address> index = new HashMap<>();
+        Map<SocketAddress, InstanceAddress> index = new HashMap<>();
         addresses.forEach(
-                (instance, group) -> group.getAddresses().forEach(address -> index.put(address, Address.of(instance))));
+                (instance, group) -> group.getAddresses().forEach(address -> index.put(address, InstanceAddress.of(instance))));
         this.addresses = addresses;
         all = List.copyOf(addresses.keySet());
         byAddress = index;
@@ -65,10 +65,10 @@ final class ChannelInstances {
 
     Choice choose() {
         service.refresh();
-        Set<Address> resting = resting();
+        Set<InstanceAddress> resting = resting();
         leftOut = resting;
         List<ServiceInstance> chosen = service.alive()
-                .withUnwell(any -> service.isDrained(any) || resting.contains(Address.of(any)))
+                .withUnwell(any -> service.isDrained(any) || resting.contains(InstanceAddress.of(any)))
                 .best(all);
         return new Choice(
                 chosen,
@@ -84,15 +84,15 @@ final class ChannelInstances {
      * instances are compared only if they get the same methods.
      */
     void started(SocketAddress socket, String method, Object call) {
-        Address address = byAddress.get(socket);
+        InstanceAddress address = byAddress.get(socket);
         List<ServiceInstance> listed = all;
         if (address == null || listed.isEmpty()) {
             return;
         }
         judge.offered(address, method.hashCode());
         judge.started(address, call);
-        Ruling<Address> ruling = judge.ruling();
-        Address turn = Address.of(listed.get(Math.floorMod(turns.getAndIncrement(), listed.size())));
+        Ruling<InstanceAddress> ruling = judge.ruling();
+        InstanceAddress turn = InstanceAddress.of(listed.get(Math.floorMod(turns.getAndIncrement(), listed.size())));
         Trouble trouble = ruling.avoided().get(turn);
         if (trouble != null && leftOut.contains(turn)) {
             judge.moved(trouble, turn, address, 1);
@@ -108,8 +108,8 @@ final class ChannelInstances {
         return !resting().equals(leftOut);
     }
 
-    private Set<Address> resting() {
-        Set<Address> avoided = judge.ruling().avoided().keySet();
+    private Set<InstanceAddress> resting() {
+        Set<InstanceAddress> avoided = judge.ruling().avoided().keySet();
         return avoided.isEmpty()
                 ? avoided
                 : avoided.stream().filter(judge::rests).collect(Collectors.toSet());

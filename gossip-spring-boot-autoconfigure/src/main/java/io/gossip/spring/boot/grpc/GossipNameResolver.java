@@ -66,13 +66,13 @@ final class GossipNameResolver extends NameResolver {
      * @param instances the instances that offer gRPC, whether or not their hosts can be resolved
      * @param certain false if the instances could not be looked up
      */
-    private record Answer(
+    private record Resolution(
             StatusOr<Map<ServiceInstance, EquivalentAddressGroup>> addresses,
             List<ServiceInstance> instances,
             boolean certain) {
 
-        static Answer none(String why, @Nullable Throwable cause) {
-            return new Answer(unavailable(why, cause), List.of(), cause == null);
+        static Resolution none(String why, @Nullable Throwable cause) {
+            return new Resolution(unavailable(why, cause), List.of(), cause == null);
         }
 
         boolean withdrawsAnyOf(List<ServiceInstance> others) {
@@ -176,12 +176,12 @@ final class GossipNameResolver extends NameResolver {
     private void ask() {
         long question = ++asked;
         blocking.execute(() -> {
-            Answer answer = lookUp();
+            Resolution answer = lookUp();
             channel.execute(() -> answer(question, answer));
         });
     }
 
-    private void answer(long question, Answer answer) {
+    private void answer(long question, Resolution answer) {
         // A slow lookup must not replace the result of a later one.
         if (listener == null || question <= answered) {
             return;
@@ -250,15 +250,15 @@ final class GossipNameResolver extends NameResolver {
         whenShutDown.accept(this);
     }
 
-    private Answer lookUp() {
+    private Resolution lookUp() {
         List<ServiceInstance> all;
         try {
             all = client.getInstances(service);
         } catch (RuntimeException failure) {
-            return Answer.none("The instances of the service '" + service + "' could not be looked up", failure);
+            return Resolution.none("The instances of the service '" + service + "' could not be looked up", failure);
         }
         if (all.isEmpty()) {
-            return Answer.none(
+            return Resolution.none(
                     "No instance of the service '" + service
                             + "' is known. Check the name, and whether its instances are members of the same cluster",
                     null);
@@ -267,12 +267,12 @@ final class GossipNameResolver extends NameResolver {
                 .filter(instance -> !SelfReport.isHintedOnly(instance))
                 .toList();
         if (open.isEmpty()) {
-            return Answer.none("All instances of the service '" + service + "' take only calls with a hint", null);
+            return Resolution.none("All instances of the service '" + service + "' take only calls with a hint", null);
         }
         List<ServiceInstance> callable = open.stream()
                 .filter(instance -> port(instance.getMetadata()) > 0)
                 .toList();
-        return new Answer(addresses(callable), callable, true);
+        return new Resolution(addresses(callable), callable, true);
     }
 
     private StatusOr<Map<ServiceInstance, EquivalentAddressGroup>> addresses(List<ServiceInstance> callable) {

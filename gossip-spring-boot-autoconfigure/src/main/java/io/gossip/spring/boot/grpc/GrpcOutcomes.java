@@ -44,7 +44,7 @@ final class GrpcOutcomes implements ServerInterceptor {
         if (isBuiltIn(call.getMethodDescriptor().getFullMethodName())) {
             return next.startCall(call, headers);
         }
-        Call<Q, A> recorded = new Call<>(call);
+        RecordedCall<Q, A> recorded = new RecordedCall<>(call);
         try {
             return new Listener<>(next.startCall(recorded, headers), recorded);
         } catch (RuntimeException e) {
@@ -53,11 +53,11 @@ final class GrpcOutcomes implements ServerInterceptor {
         }
     }
 
-    private final class Call<Q, A> extends ForwardingServerCall.SimpleForwardingServerCall<Q, A> {
+    private final class RecordedCall<Q, A> extends ForwardingServerCall.SimpleForwardingServerCall<Q, A> {
 
         private volatile boolean ended;
 
-        Call(ServerCall<Q, A> call) {
+        RecordedCall(ServerCall<Q, A> call) {
             super(call);
         }
 
@@ -79,9 +79,9 @@ final class GrpcOutcomes implements ServerInterceptor {
     /** gRPC answers an exception with {@code UNKNOWN}, without telling interceptors. */
     private static final class Listener<Q> extends ForwardingServerCallListener.SimpleForwardingServerCallListener<Q> {
 
-        private final Call<Q, ?> call;
+        private final RecordedCall<Q, ?> call;
 
-        Listener(ServerCall.Listener<Q> listener, Call<Q, ?> call) {
+        Listener(ServerCall.Listener<Q> listener, RecordedCall<Q, ?> call) {
             super(listener);
             this.call = call;
         }

@@ -2,7 +2,7 @@ package io.gossip.spring.boot.loadbalancer;
 
 import io.gossip.spring.boot.discovery.GossipServiceInstance;
 import io.gossip.spring.boot.internal.Outcome;
-import io.gossip.spring.boot.loadbalancer.internal.Address;
+import io.gossip.spring.boot.loadbalancer.internal.InstanceAddress;
 import io.gossip.spring.boot.loadbalancer.internal.Attempts;
 import io.gossip.spring.boot.loadbalancer.internal.BalancedService;
 import io.gossip.spring.boot.loadbalancer.internal.Connectivity;
@@ -56,7 +56,7 @@ final class CallResults implements LoadBalancerLifecycle<Object, Object, Service
         ServiceInstance instance = chosen.getServer();
         if (instance != null) {
             connectivity.called(service.asListed(instance));
-            service.judge().started(Address.of(instance), request);
+            service.judge().started(InstanceAddress.of(instance), request);
             Attempts attempts = Attempts.of(request);
             if (attempts != null) {
                 attempts.begin(service, request);

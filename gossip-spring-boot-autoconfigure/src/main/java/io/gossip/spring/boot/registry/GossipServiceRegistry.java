@@ -85,7 +85,7 @@ public final class GossipServiceRegistry implements ServiceRegistry<GossipRegist
     private List<GossipRegistration> registered = List.of();
     private List<GossipRegistration> offered = List.of();
 
-    private Offer offer = Offer.NONE;
+    private OfferedTags offer = OfferedTags.NONE;
 
     /** The tags of the services and their reports, as last written. */
     private Map<String, String> written = Map.of();
@@ -307,9 +307,9 @@ public final class GossipServiceRegistry implements ServiceRegistry<GossipRegist
         if (nowOffered.size() < reachable.size()
                 && values.entrySet().stream().anyMatch(one -> one.getKey().differs(one.getValue()))) {
             // What is accepted now must fit when it is offered.
-            layOut(Offer.of(reachable, values, self), self.tags());
+            layOut(OfferedTags.of(reachable, values, self), self.tags());
         }
-        write(Offer.of(nowOffered, values, self), self.tags());
+        write(OfferedTags.of(nowOffered, values, self), self.tags());
         values.forEach(GossipRegistration::accept);
         offer.instanceIds().forEach(GossipRegistration::listedAs);
         notIn(offered, nowOffered).forEach(service -> log.info("Offering {}", service));
@@ -328,7 +328,7 @@ public final class GossipServiceRegistry implements ServiceRegistry<GossipRegist
     }
 
     /** Those parts of the tags that do not give way to others. */
-    private Layout layOut(Offer wanted, Map<String, String> current) {
+    private Layout layOut(OfferedTags wanted, Map<String, String> current) {
         Map<String, String> whole = new HashMap<>(wanted.tags());
         whole.putAll(wanted.reported(SelfReport.HINTED_ONLY, "false"));
         Layout layout = layOut(whole, null, current);
@@ -358,7 +358,7 @@ public final class GossipServiceRegistry implements ServiceRegistry<GossipRegist
         return new Layout(own, attachment, changed, removed, all);
     }
 
-    private void write(Offer wanted, Map<String, String> current) {
+    private void write(OfferedTags wanted, Map<String, String> current) {
         Layout layout = layOut(wanted, current);
         Map<String, String> reports = reportsThatFit(wanted, layout.all);
         Map<String, String> tags = with(layout.own, reports);
@@ -397,7 +397,7 @@ public final class GossipServiceRegistry implements ServiceRegistry<GossipRegist
         write(offer, serf.self().tags());
     }
 
-    private Map<String, String> reportsThatFit(Offer wanted, Map<String, String> others) {
+    private Map<String, String> reportsThatFit(OfferedTags wanted, Map<String, String> others) {
         Map<String, String> reports = new HashMap<>();
         for (Map.Entry<String, String> entry : REPORTS) {
             Map<String, String> report = wanted.reported(entry.getKey(), entry.getValue());

@@ -24,7 +24,7 @@ final class HealthWatch {
     private static final Duration MOST_PATIENCE = Duration.ofSeconds(30);
     private static final Duration SECOND_CHECK_AFTER = Duration.ofMinutes(1);
 
-    private final Timer timer;
+    private final Scheduler timer;
     private final Supplier<CompletableFuture<Optional<String>>> check;
     private final Consumer<Optional<String>> onChange;
 
@@ -41,7 +41,7 @@ final class HealthWatch {
      * @param check begins a check, whose result is the problem, if there is one
      * @param onChange gets the problem when the application becomes unhealthy, and nothing when it recovers
      */
-    HealthWatch(Timer timer, Supplier<CompletableFuture<Optional<String>>> check, Consumer<Optional<String>> onChange) {
+    HealthWatch(Scheduler timer, Supplier<CompletableFuture<Optional<String>>> check, Consumer<Optional<String>> onChange) {
         this.timer = timer;
         this.check = check;
         this.onChange = onChange;

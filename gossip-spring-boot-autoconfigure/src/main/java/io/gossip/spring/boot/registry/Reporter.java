@@ -26,7 +26,7 @@ final class Reporter {
     private static final Duration RECOVERY_INTERVAL = Duration.ofSeconds(1);
 
     private final String service;
-    private final Timer timer;
+    private final Scheduler timer;
     private final Consumer<Map<String, String>> announce;
     private final Map<String, String> report = new HashMap<>();
     private boolean failing;
@@ -37,7 +37,7 @@ final class Reporter {
      * @param service the name of the service, for the log
      * @param announce gets the whole report after each change
      */
-    Reporter(String service, Timer timer, Consumer<Map<String, String>> announce) {
+    Reporter(String service, Scheduler timer, Consumer<Map<String, String>> announce) {
         this.service = service;
         this.timer = timer;
         this.announce = announce;

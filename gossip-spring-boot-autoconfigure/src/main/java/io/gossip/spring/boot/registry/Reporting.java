@@ -24,7 +24,7 @@ import org.springframework.util.ClassUtils;
  * Runs the {@link Reporter} of one registered application, as its properties say. Threads exist only while they have
  * something to do.
  */
-final class Reporting implements Timer {
+final class Reporting implements Scheduler {
 
     private static final Logger log = LoggerFactory.getLogger(Reporting.class);
 

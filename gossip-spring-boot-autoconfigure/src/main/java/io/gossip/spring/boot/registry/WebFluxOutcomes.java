@@ -28,7 +28,7 @@ final class WebFluxOutcomes implements WebFilter, Ordered {
 
     @Override
     public Mono<Void> filter(ServerWebExchange exchange, WebFilterChain chain) {
-        Call call = new Call(exchange);
+        RecordedExchange call = new RecordedExchange(exchange);
         exchange.getResponse().beforeCommit(call::committed);
         return chain.filter(exchange).doOnError(call::threw);
     }
@@ -39,12 +39,12 @@ final class WebFluxOutcomes implements WebFilter, Ordered {
         return HIGHEST_PRECEDENCE + 10;
     }
 
-    private final class Call {
+    private final class RecordedExchange {
 
         private final ServerWebExchange exchange;
         private volatile boolean aborted;
 
-        Call(ServerWebExchange exchange) {
+        RecordedExchange(ServerWebExchange exchange) {
             this.exchange = exchange;
         }
 

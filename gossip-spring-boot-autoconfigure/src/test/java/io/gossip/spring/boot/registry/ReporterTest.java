@@ -218,7 +218,7 @@ class ReporterTest {
 
     private record Task(long due, Runnable action) {}
 
-    private static final class VirtualTimer implements Timer {
+    private static final class VirtualTimer implements Scheduler {
         private final PriorityQueue<Task> tasks = new PriorityQueue<>(Comparator.comparingLong(Task::due));
         private long now;
 

@@ -35,7 +35,7 @@ public final class Attempts {
 
     private final boolean idempotent;
     private final boolean mayChangeThread;
-    private final Set<Address> tried = new HashSet<>();
+    private final Set<InstanceAddress> tried = new HashSet<>();
     private @Nullable ServiceInstance last;
     private Mono<Boolean> hasUntried = Mono.just(false);
     private int count;
@@ -104,7 +104,7 @@ public final class Attempts {
         count++;
         repeated = false;
         last = instance;
-        tried.add(Address.of(instance));
+        tried.add(InstanceAddress.of(instance));
         this.hasUntried = hasUntried;
     }
 
@@ -117,7 +117,7 @@ public final class Attempts {
         return repeated;
     }
 
-    public Set<Address> tried() {
+    public Set<InstanceAddress> tried() {
         return tried;
     }
 

@@ -19,7 +19,7 @@ import org.slf4j.event.Level;
  * @param avoided the instances
  * @param paused the troubles for which instances are not avoided, because that has not paid
  */
-public record AvoidanceLog(String service, Map<Address, Avoided> avoided, Set<Trouble> paused) {
+public record AvoidanceLog(String service, Map<InstanceAddress, Avoided> avoided, Set<Trouble> paused) {
 
     private static final Logger log = LoggerFactory.getLogger("io.gossip.spring.boot.loadbalancer");
 
@@ -31,8 +31,8 @@ public record AvoidanceLog(String service, Map<Address, Avoided> avoided, Set<Tr
                 Printable.of(service));
     }
 
-    AvoidanceLog with(Map<Address, Reason> reasons, Set<Trouble> paused) {
-        Map<Address, Avoided> next = new HashMap<>();
+    AvoidanceLog with(Map<InstanceAddress, Reason> reasons, Set<Trouble> paused) {
+        Map<InstanceAddress, Avoided> next = new HashMap<>();
         reasons.forEach((address, reason) -> {
             Avoided before = avoided.get(address);
             Instant since = before != null ? before.since() : Instant.now();
@@ -42,7 +42,7 @@ public record AvoidanceLog(String service, Map<Address, Avoided> avoided, Set<Tr
     }
 
     /** @param removed matches instances that the service no longer has, which do not return */
-    void writeChangesSince(AvoidanceLog before, Predicate<Address> removed) {
+    void writeChangesSince(AvoidanceLog before, Predicate<InstanceAddress> removed) {
         paused.stream()
                 .filter(trouble -> !before.paused.contains(trouble))
                 .forEach(trouble -> log.warn(

@@ -31,19 +31,19 @@ public final class BalancedService {
     public static final String GRPC = " (gRPC)";
 
     /** The log for one list of members, one ruling and one version of the refusals. */
-    private record State(
-            List<ServiceInstance> members, Ruling<Address> ruling, long refusals, long version, AvoidanceLog log) {}
+    private record Knowledge(
+            List<ServiceInstance> members, Ruling<InstanceAddress> ruling, long refusals, long version, AvoidanceLog log) {}
 
     private final String name;
     private final GossipProperties.Loadbalancer settings;
     private final @Nullable Connectivity connectivity;
     private final Supplier<List<ServiceInstance>> members;
-    private final Judge<Address> judge;
+    private final Judge<InstanceAddress> judge;
     private final Ranking alive;
     private final Ranking ranking;
-    private final AtomicReference<State> state;
-    private final ListCache<Map<Address, ServiceInstance>> byAddress = new ListCache<>(
-            all -> all.stream().collect(Collectors.toMap(Address::of, any -> any, (first, other) -> first)));
+    private final AtomicReference<Knowledge> state;
+    private final ListCache<Map<InstanceAddress, ServiceInstance>> byAddress = new ListCache<>(
+            all -> all.stream().collect(Collectors.toMap(InstanceAddress::of, any -> any, (first, other) -> first)));
     private final LongAdder repeated = new LongAdder();
     private volatile boolean moved;
 
@@ -57,7 +57,7 @@ public final class BalancedService {
             GossipProperties.Loadbalancer settings,
             @Nullable Connectivity connectivity,
             Supplier<List<ServiceInstance>> members,
-            Judge<Address> judge) {
+            Judge<InstanceAddress> judge) {
         this.name = name;
         this.settings = settings;
         this.connectivity = connectivity;
@@ -67,14 +67,14 @@ public final class BalancedService {
                 this::isRefusing, settings.avoidSuspected() ? PreferredInstances::isSuspected : any -> false);
         this.ranking = alive.withUnwell(instance -> isDrained(instance) || isSick(instance));
         this.state = new AtomicReference<>(
-                new State(List.of(), judge.ruling(), 0, 0, new AvoidanceLog(name, Map.of(), Set.of())));
+                new Knowledge(List.of(), judge.ruling(), 0, 0, new AvoidanceLog(name, Map.of(), Set.of())));
     }
 
     public String name() {
         return name;
     }
 
-    public Judge<Address> judge() {
+    public Judge<InstanceAddress> judge() {
         return judge;
     }
 
@@ -100,19 +100,19 @@ public final class BalancedService {
     /** Brings the knowledge up to date, logs what has changed, and returns a number that grows with each change. */
     @SuppressWarnings("ReferenceEquality") // lists and rulings stay the same objects until they change
     public long refresh() {
-        State known = state();
+        Knowledge known = state();
         List<ServiceInstance> listed = members.get();
         if (known.members != listed) {
             judge.list(() -> members.get().stream()
-                    .collect(Collectors.toMap(Address::of, SelfReport::of, (first, other) -> first)));
+                    .collect(Collectors.toMap(InstanceAddress::of, SelfReport::of, (first, other) -> first)));
         }
-        Ruling<Address> ruling = judge.ruling();
+        Ruling<InstanceAddress> ruling = judge.ruling();
         long refusals = connectivity == null ? 0 : connectivity.version();
         if (known.members == listed && known.ruling == ruling && known.refusals == refusals) {
             return known.version;
         }
         AvoidanceLog log = known.log.with(reasons(listed, ruling), ruling.paused());
-        if (state.compareAndSet(known, new State(listed, ruling, refusals, known.version + 1, log))) {
+        if (state.compareAndSet(known, new Knowledge(listed, ruling, refusals, known.version + 1, log))) {
             log.writeChangesSince(
                     known.log,
                     address -> byAddress.of(known.members).containsKey(address)
@@ -139,7 +139,7 @@ public final class BalancedService {
     public ServiceInstance asListed(ServiceInstance instance) {
         return instance instanceof GossipServiceInstance
                 ? instance
-                : byAddress.of(members.get()).getOrDefault(Address.of(instance), instance);
+                : byAddress.of(members.get()).getOrDefault(InstanceAddress.of(instance), instance);
     }
 
     /** Whether an instance asks for no calls. */
@@ -149,7 +149,7 @@ public final class BalancedService {
 
     /** Whether an instance is avoided for its results or its health check. */
     public boolean isSick(ServiceInstance instance) {
-        return judge.ruling().avoided().containsKey(Address.of(instance));
+        return judge.ruling().avoided().containsKey(InstanceAddress.of(instance));
     }
 
     /** Records that a call has ended, and logs a verdict even if this was the last call. */
@@ -175,7 +175,7 @@ public final class BalancedService {
         return state().log.avoided().values();
     }
 
-    private State state() {
+    private Knowledge state() {
         return Objects.requireNonNull(state.get());
     }
 
@@ -183,12 +183,12 @@ public final class BalancedService {
         return connectivity != null && connectivity.isRefusing(instance);
     }
 
-    private Map<Address, Reason> reasons(List<ServiceInstance> listed, Ruling<Address> ruling) {
-        Map<Address, Reason> reasons = new HashMap<>();
+    private Map<InstanceAddress, Reason> reasons(List<ServiceInstance> listed, Ruling<InstanceAddress> ruling) {
+        Map<InstanceAddress, Reason> reasons = new HashMap<>();
         ruling.avoided().forEach((address, trouble) -> reasons.put(address, Reason.valueOf(trouble.name())));
-        Set<Address> used = alive.best(listed).stream().map(Address::of).collect(Collectors.toSet());
+        Set<InstanceAddress> used = alive.best(listed).stream().map(InstanceAddress::of).collect(Collectors.toSet());
         for (ServiceInstance instance : listed) {
-            Address address = Address.of(instance);
+            InstanceAddress address = InstanceAddress.of(instance);
             if (!used.contains(address)) {
                 reasons.put(address, isRefusing(instance) ? Reason.REFUSING : Reason.SUSPECTED);
             } else if (reasons.containsKey(address) && SelfReport.isUnhealthy(instance)) {

@@ -40,7 +40,7 @@ public final class ConnectionTests {
     /** Has at most one task for each instance. */
     private final Executor threads = DaemonThreadFactory.executor("gossip-connection-test", 8, Integer.MAX_VALUE);
 
-    private final Map<Address, CompletableFuture<Result>> running = new ConcurrentHashMap<>();
+    private final Map<InstanceAddress, CompletableFuture<Result>> running = new ConcurrentHashMap<>();
 
     private final boolean loopbackOnly;
 
@@ -55,7 +55,7 @@ public final class ConnectionTests {
      * @param address the instance
      * @return completes normally within half a second; shared, so it must not be cancelled
      */
-    public CompletableFuture<Result> test(Address address) {
+    public CompletableFuture<Result> test(InstanceAddress address) {
         if (loopbackOnly && !LOOPBACK.matcher(address.host()).matches()) {
             return CompletableFuture.completedFuture(Result.UNKNOWN);
         }
@@ -72,7 +72,7 @@ public final class ConnectionTests {
         return test.completeOnTimeout(Result.UNKNOWN, TIMEOUT_MILLIS, TimeUnit.MILLISECONDS);
     }
 
-    private static Result connect(Address address) {
+    private static Result connect(InstanceAddress address) {
         try (Socket socket = new Socket()) {
             socket.connect(new InetSocketAddress(address.host(), address.port()), TIMEOUT_MILLIS);
             return Result.ACCEPTED;

@@ -37,16 +37,16 @@ public final class Connectivity {
 
     private final boolean avoids;
     private final ProcessWatch processes;
-    private final Function<Address, CompletableFuture<Result>> tests;
+    private final Function<InstanceAddress, CompletableFuture<Result>> tests;
     private final LongSupplier nanoTime;
     private final RefusedInstances refused;
-    private final Map<Address, Accepted> accepted = new ConcurrentHashMap<>();
+    private final Map<InstanceAddress, Accepted> accepted = new ConcurrentHashMap<>();
 
     /** @param avoids whether to remember refusals, so that calls avoid such instances */
     public Connectivity(
             boolean avoids,
             ProcessWatch processes,
-            Function<Address, CompletableFuture<Result>> tests,
+            Function<InstanceAddress, CompletableFuture<Result>> tests,
             LongSupplier nanoTime) {
         this.avoids = avoids;
         this.processes = processes;
@@ -73,7 +73,7 @@ public final class Connectivity {
      * @return false if it has just answered, or has answered at any time and its process is known to be running
      */
     public boolean needsTest(ServiceInstance instance) {
-        Accepted known = accepted.get(Address.of(instance));
+        Accepted known = accepted.get(InstanceAddress.of(instance));
         return known == null
                 || (known.testable
                         && !(instance instanceof GossipServiceInstance ours && processes.isOpen(ours.member()))
@@ -86,12 +86,12 @@ public final class Connectivity {
      * @return completes normally within half a second
      */
     public CompletableFuture<Result> test(ServiceInstance instance) {
-        return tests.apply(Address.of(instance)).thenApply(result -> {
+        return tests.apply(InstanceAddress.of(instance)).thenApply(result -> {
             if (result == Result.ACCEPTED) {
                 refused.remove(instance);
             }
             if (result != Result.REFUSED) {
-                remember(Address.of(instance), result == Result.ACCEPTED);
+                remember(InstanceAddress.of(instance), result == Result.ACCEPTED);
             }
             return result;
         });
@@ -123,7 +123,7 @@ public final class Connectivity {
     /** Records an answer of an instance, even an error. */
     public void answered(ServiceInstance instance) {
         refused.remove(instance);
-        Address address = Address.of(instance);
+        InstanceAddress address = InstanceAddress.of(instance);
         Accepted known = accepted.get(address);
         if (known == null || nanoTime.getAsLong() - known.nanos >= PRECISION_NANOS) {
             remember(address, known == null || known.testable);
@@ -132,10 +132,10 @@ public final class Connectivity {
 
     /** Records that a call got no answer, so that earlier answers no longer count. */
     public void callFailed(ServiceInstance instance) {
-        accepted.remove(Address.of(instance));
+        accepted.remove(InstanceAddress.of(instance));
     }
 
-    private void remember(Address address, boolean testable) {
+    private void remember(InstanceAddress address, boolean testable) {
         long now = nanoTime.getAsLong();
         if (accepted.put(address, new Accepted(now, testable)) == null && accepted.size() > MANY) {
             accepted.values().removeIf(known -> now - known.nanos >= ANSWER_HOLDS_FOR.toNanos());

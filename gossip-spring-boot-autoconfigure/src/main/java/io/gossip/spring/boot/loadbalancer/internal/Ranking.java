@@ -25,7 +25,7 @@ public final class Ranking {
     private final Predicate<ServiceInstance> refusing;
     private final Predicate<ServiceInstance> suspected;
     private final Predicate<ServiceInstance> unwell;
-    private final Set<Address> tried;
+    private final Set<InstanceAddress> tried;
 
     public Ranking(Predicate<ServiceInstance> refusing, Predicate<ServiceInstance> suspected) {
         this(any -> false, Set.of(), refusing, suspected, any -> false);
@@ -33,7 +33,7 @@ public final class Ranking {
 
     private Ranking(
             Predicate<ServiceInstance> barred,
-            Set<Address> tried,
+            Set<InstanceAddress> tried,
             Predicate<ServiceInstance> refusing,
             Predicate<ServiceInstance> suspected,
             Predicate<ServiceInstance> unwell) {
@@ -62,7 +62,7 @@ public final class Ranking {
      *
      * @param tried the instances that the call has been sent to
      */
-    public Ranking after(Set<Address> tried) {
+    public Ranking after(Set<InstanceAddress> tried) {
         return tried.isEmpty() ? this : new Ranking(barred, Set.copyOf(tried), refusing, suspected, unwell);
     }
 
@@ -101,7 +101,7 @@ public final class Ranking {
 
     /** Whether the call has been sent to an instance. */
     public boolean hasTried(ServiceInstance instance) {
-        return !tried.isEmpty() && tried.contains(Address.of(instance));
+        return !tried.isEmpty() && tried.contains(InstanceAddress.of(instance));
     }
 
     private static List<ServiceInstance> without(Predicate<ServiceInstance> worse, List<ServiceInstance> all) {

@@ -24,10 +24,10 @@ final class RefusedInstances {
     /** Maximum number of entries; the one with the oldest refusal is dropped first. */
     static final int MOST = 100;
 
-    private record Refused(Address address, long nanos, long untilNanos) {
+    private record Refused(InstanceAddress address, long nanos, long untilNanos) {
 
         boolean is(ServiceInstance instance) {
-            return address.equals(Address.of(instance));
+            return address.equals(InstanceAddress.of(instance));
         }
     }
 
@@ -67,7 +67,7 @@ final class RefusedInstances {
         } else if (next.size() == MOST) {
             next.remove(0);
         }
-        next.add(new Refused(Address.of(instance), nanos, nanoTime.getAsLong() + nanos));
+        next.add(new Refused(InstanceAddress.of(instance), nanos, nanoTime.getAsLong() + nanos));
         replace(List.copyOf(next));
     }
 

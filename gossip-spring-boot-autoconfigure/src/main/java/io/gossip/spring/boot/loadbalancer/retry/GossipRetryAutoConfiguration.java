@@ -42,7 +42,7 @@ import org.springframework.web.reactive.function.client.WebClient;
 @ConditionalOnClass(LoadBalancerClientFactory.class)
 @ConditionalOnBean(Connectivity.class)
 @LoadBalancerClients(defaultConfiguration = RetryClientConfiguration.class)
-@ImportRuntimeHints(GossipRetryAutoConfiguration.Hints.class)
+@ImportRuntimeHints(GossipRetryAutoConfiguration.ReflectionHints.class)
 public final class GossipRetryAutoConfiguration {
 
     private static final String RETRY_REFUSED = "gossip.loadbalancer.retry-refused";
@@ -124,7 +124,7 @@ public final class GossipRetryAutoConfiguration {
     }
 
     /** Not an annotation: Spring Boot 3 would fail to read it, even if gossip is disabled. */
-    static final class Hints implements RuntimeHintsRegistrar {
+    static final class ReflectionHints implements RuntimeHintsRegistrar {
 
         @Override
         public void registerHints(RuntimeHints hints, @Nullable ClassLoader classLoader) {

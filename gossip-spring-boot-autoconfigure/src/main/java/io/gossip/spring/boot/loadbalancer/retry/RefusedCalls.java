@@ -38,11 +38,11 @@ final class RefusedCalls {
 
     /** A blocking call through a load balancer. */
     @FunctionalInterface
-    interface Call<T, E extends Exception> {
+    interface BlockingCall<T, E extends Exception> {
         T send() throws E;
     }
 
-    <T, E extends Exception> T repeat(Attempts attempts, BooleanSupplier bodyIsIntact, Call<T, E> call) throws E {
+    <T, E extends Exception> T repeat(Attempts attempts, BooleanSupplier bodyIsIntact, BlockingCall<T, E> call) throws E {
         Attempts outer = Attempts.ofThread();
         Attempts.setOfThread(attempts);
         try {

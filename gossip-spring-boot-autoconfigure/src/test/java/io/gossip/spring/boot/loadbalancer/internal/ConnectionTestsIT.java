@@ -16,7 +16,7 @@ class ConnectionTestsIT {
     void sendsNothingAndClosesTheConnection() throws IOException {
         try (ServerSocket instance = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             CompletableFuture<Result> test =
-                    new ConnectionTests(true).test(new Address("127.0.0.1", instance.getLocalPort()));
+                    new ConnectionTests(true).test(new InstanceAddress("127.0.0.1", instance.getLocalPort()));
 
             try (Socket connection = instance.accept()) {
                 assertThat(connection.getInputStream().read()).isEqualTo(-1);
@@ -28,7 +28,7 @@ class ConnectionTestsIT {
     /** The JDK takes this spelling for 127.0.0.1, but the class does not, so no other host is needed. */
     @Test
     void leavesOtherHostsAloneInAnApplicationsTests() {
-        Address elsewhere = new Address("2130706433", 1);
+        InstanceAddress elsewhere = new InstanceAddress("2130706433", 1);
 
         assertThat(new ConnectionTests(true).test(elsewhere)).isCompletedWithValue(Result.UNKNOWN);
     }

@@ -62,7 +62,7 @@ public final class FakeHosts implements ProcessWatch {
         nanos += time.toNanos();
     }
 
-    private CompletableFuture<Result> test(Address address) {
+    private CompletableFuture<Result> test(InstanceAddress address) {
         tested.add(address.port());
         return CompletableFuture.completedFuture(
                 accepting.contains(address.port())

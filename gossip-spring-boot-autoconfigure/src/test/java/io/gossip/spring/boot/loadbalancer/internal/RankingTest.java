@@ -34,8 +34,8 @@ class RankingTest {
             123, 1,   2,   3
             """)
     void selectsTheBestInstances(String tried, String refusing, String suspected, String best) {
-        Set<Address> addresses =
-                ALL.stream().filter(among(tried)).map(Address::of).collect(Collectors.toSet());
+        Set<InstanceAddress> addresses =
+                ALL.stream().filter(among(tried)).map(InstanceAddress::of).collect(Collectors.toSet());
 
         assertThat(new Ranking(among(refusing), among(suspected))
                         .after(addresses)

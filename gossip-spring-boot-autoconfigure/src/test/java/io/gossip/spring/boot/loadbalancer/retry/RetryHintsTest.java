@@ -15,7 +15,7 @@ class RetryHintsTest {
     void aNativeImageHasTheFieldsThatTheWorkaroundsUse() {
         RuntimeHints hints = new RuntimeHints();
 
-        new GossipRetryAutoConfiguration.Hints().registerHints(hints, null);
+        new GossipRetryAutoConfiguration.ReflectionHints().registerHints(hints, null);
 
         assertThat(hints)
                 .matches(reflection().onFieldAccess(DelegatingServiceInstanceListSupplier.class, "delegate"))

@@ -4,7 +4,7 @@ import io.gossip.spring.boot.GossipProperties.Loadbalancer;
 import io.gossip.spring.boot.internal.Outcome;
 import io.gossip.spring.boot.internal.SelfReport;
 import io.gossip.spring.boot.loadbalancer.DefaultChain;
-import io.gossip.spring.boot.loadbalancer.internal.Address;
+import io.gossip.spring.boot.loadbalancer.internal.InstanceAddress;
 import io.gossip.spring.boot.loadbalancer.internal.BalancedService;
 import io.gossip.spring.boot.loadbalancer.internal.Hints;
 import io.gossip.spring.boot.loadbalancer.internal.choice.RankingLoadBalancer;
@@ -64,7 +64,7 @@ interface Caller {
         @Override
         public ServiceInstance start(Object call) {
             ServiceInstance chosen = balancer.choose(request).block().getServer();
-            service.judge().started(Address.of(chosen), call);
+            service.judge().started(InstanceAddress.of(chosen), call);
             return chosen;
         }
 

@@ -1,6 +1,6 @@
 package io.gossip.spring.boot.loadbalancer.internal.choice;
 
-import io.gossip.spring.boot.loadbalancer.internal.Address;
+import io.gossip.spring.boot.loadbalancer.internal.InstanceAddress;
 import io.gossip.spring.boot.loadbalancer.internal.AvoidanceLog;
 import io.gossip.spring.boot.loadbalancer.internal.BalancedService;
 import io.gossip.spring.boot.loadbalancer.internal.sickness.Judge;
@@ -17,7 +17,7 @@ import org.springframework.cloud.client.ServiceInstance;
 final class Moves {
 
     private final BalancedService service;
-    private final Judge<Address> judge;
+    private final Judge<InstanceAddress> judge;
     private final Turns turns;
     private final AtomicBoolean leftZone = new AtomicBoolean();
 
@@ -60,7 +60,7 @@ final class Moves {
             return turn;
         }
         List<ServiceInstance> well = all.stream()
-                .filter(any -> !service.isSick(any) && !judge.isTooSilentFor(trouble, Address.of(any)))
+                .filter(any -> !service.isSick(any) && !judge.isTooSilentFor(trouble, InstanceAddress.of(any)))
                 .toList();
         if (well.isEmpty() || turns.weightOf(all) > (trouble == Trouble.FAILING ? 3 : 2) * turns.weightOf(well)) {
             return turn;
@@ -71,8 +71,8 @@ final class Moves {
         ServiceInstance next = turns.next(well);
         judge.moved(
                 trouble,
-                Address.of(turn),
-                Address.of(next),
+                InstanceAddress.of(turn),
+                InstanceAddress.of(next),
                 near.contains(next) ? 1 : (double) near.size() / all.size());
         return next;
     }

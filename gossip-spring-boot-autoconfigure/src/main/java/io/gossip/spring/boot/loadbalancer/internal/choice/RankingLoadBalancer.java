@@ -5,7 +5,7 @@ import static java.util.function.Predicate.not;
 import io.gossip.runtime.Printable;
 import io.gossip.spring.boot.internal.NonBlockingThreads;
 import io.gossip.spring.boot.internal.SelfReport;
-import io.gossip.spring.boot.loadbalancer.internal.Address;
+import io.gossip.spring.boot.loadbalancer.internal.InstanceAddress;
 import io.gossip.spring.boot.loadbalancer.internal.Attempts;
 import io.gossip.spring.boot.loadbalancer.internal.BalancedService;
 import io.gossip.spring.boot.loadbalancer.internal.ConnectionTests.Result;
@@ -105,7 +105,7 @@ public final class RankingLoadBalancer implements ReactorServiceInstanceLoadBala
         if (!suppliers.isRanked()) {
             service.refresh();
         }
-        Set<Address> tried = attempts == null ? Set.of() : attempts.tried();
+        Set<InstanceAddress> tried = attempts == null ? Set.of() : attempts.tried();
         Ranking ranking = ranking(request, tried);
         boolean hasSession = offered.size() == 1 && suppliers.isSticky();
         Predicate<ServiceInstance> usable =
@@ -116,7 +116,7 @@ public final class RankingLoadBalancer implements ReactorServiceInstanceLoadBala
                     .best(offered, request, ranking)
                     .flatMap(best -> respond(moves.get().next(best), request, attempts));
         }
-        Address address = Address.of(turn);
+        InstanceAddress address = InstanceAddress.of(turn);
         if (tried.isEmpty() && !hasSession) {
             service.judge().offered(address, pool(turn, offered));
         }
@@ -135,7 +135,7 @@ public final class RankingLoadBalancer implements ReactorServiceInstanceLoadBala
 
     /** Instances that a hint or a filter selects may get other kinds of calls than the rest. */
     private static int pool(ServiceInstance turn, List<ServiceInstance> offered) {
-        return 31 * (31 * Hints.of(turn).hashCode() + Address.of(offered.get(0)).hashCode()) + offered.size();
+        return 31 * (31 * Hints.of(turn).hashCode() + InstanceAddress.of(offered.get(0)).hashCode()) + offered.size();
     }
 
     private static boolean isIdempotent(Request request) {
@@ -146,9 +146,9 @@ public final class RankingLoadBalancer implements ReactorServiceInstanceLoadBala
     }
 
     /** The usable instances that the suppliers would offer without those that they prefer. */
-    private Mono<List<ServiceInstance>> beyond(List<ServiceInstance> offered, Request request, Set<Address> tried) {
-        Set<Address> hidden = new HashSet<>(tried);
-        offered.forEach(instance -> hidden.add(Address.of(instance)));
+    private Mono<List<ServiceInstance>> beyond(List<ServiceInstance> offered, Request request, Set<InstanceAddress> tried) {
+        Set<InstanceAddress> hidden = new HashSet<>(tried);
+        offered.forEach(instance -> hidden.add(InstanceAddress.of(instance)));
         Ranking ranking = service.alive().after(hidden).barring(instance -> hints.bars(instance, request));
         return suppliers
                 .ranked(request, ranking)
@@ -157,7 +157,7 @@ public final class RankingLoadBalancer implements ReactorServiceInstanceLoadBala
                         .toList());
     }
 
-    private Ranking ranking(Request request, Set<Address> tried) {
+    private Ranking ranking(Request request, Set<InstanceAddress> tried) {
         return service.ranking().after(tried).barring(instance -> hints.bars(instance, request));
     }
 
@@ -202,7 +202,7 @@ public final class RankingLoadBalancer implements ReactorServiceInstanceLoadBala
      * Keeps the instance unless another one does better, and does not avoid it for other calls: the client may reach it
      * in another way, through a proxy.
      */
-    private Mono<ServiceInstance> tested(ServiceInstance instance, Request request, Set<Address> tried) {
+    private Mono<ServiceInstance> tested(ServiceInstance instance, Request request, Set<InstanceAddress> tried) {
         return suppliers
                 .hasChoice()
                 .filter(choice -> choice)
@@ -210,13 +210,13 @@ public final class RankingLoadBalancer implements ReactorServiceInstanceLoadBala
                 .defaultIfEmpty(instance);
     }
 
-    private Mono<ServiceInstance> firstNotRefusing(ServiceInstance instance, Request request, Set<Address> tried) {
+    private Mono<ServiceInstance> firstNotRefusing(ServiceInstance instance, Request request, Set<InstanceAddress> tried) {
         return Attempts.await(Objects.requireNonNull(connectivity).test(instance))
                 .flatMap(result -> {
                     if (result != Result.REFUSED) {
                         return Mono.just(instance);
                     }
-                    tried.add(Address.of(instance));
+                    tried.add(InstanceAddress.of(instance));
                     return tried.size() < MOST_TESTS
                             ? untried(request, tried).flatMap(next -> firstNotRefusing(next, request, tried))
                             : Mono.empty();
@@ -224,7 +224,7 @@ public final class RankingLoadBalancer implements ReactorServiceInstanceLoadBala
     }
 
     /** One of the best instances that have not been tried; empty if there is none. */
-    private Mono<ServiceInstance> untried(Request request, Set<Address> tried) {
+    private Mono<ServiceInstance> untried(Request request, Set<InstanceAddress> tried) {
         Ranking ranking = ranking(request, tried);
         return suppliers
                 .offered(request)

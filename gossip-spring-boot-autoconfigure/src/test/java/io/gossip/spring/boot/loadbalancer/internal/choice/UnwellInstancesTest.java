@@ -17,7 +17,7 @@ import ch.qos.logback.core.read.ListAppender;
 import io.gossip.spring.boot.internal.AvoidedInstances.Avoided;
 import io.gossip.spring.boot.internal.Outcome;
 import io.gossip.spring.boot.internal.SelfReport;
-import io.gossip.spring.boot.loadbalancer.internal.Address;
+import io.gossip.spring.boot.loadbalancer.internal.InstanceAddress;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -269,7 +269,7 @@ class UnwellInstancesTest {
         return Stream.generate(() -> {
                     int port = balancer.choose("GET");
                     Object call = new Object();
-                    balancer.service.judge().started(Address.of(instance(port)), call);
+                    balancer.service.judge().started(InstanceAddress.of(instance(port)), call);
                     balancer.hosts.pass(Duration.ofMillis(port == slow || port > 10 ? 300 : 10));
                     balancer.service.ended(call, port == failing ? Outcome.FAILED : Outcome.SUCCEEDED);
                     return port;

@@ -9,16 +9,16 @@ import org.springframework.cloud.client.ServiceInstance;
  * @param host the host, as the instance names it
  * @param port the port
  */
-public record Address(String host, int port) {
+public record InstanceAddress(String host, int port) {
 
     /**
      * Where calls to an instance go.
      *
      * @return its address, with the default port of its scheme if it names none
      */
-    public static Address of(ServiceInstance instance) {
+    public static InstanceAddress of(ServiceInstance instance) {
         int port = instance.getPort();
-        return new Address(String.valueOf(instance.getHost()), port >= 0 ? port : instance.isSecure() ? 443 : 80);
+        return new InstanceAddress(String.valueOf(instance.getHost()), port >= 0 ? port : instance.isSecure() ? 443 : 80);
     }
 
     @Override

@@ -20,12 +20,12 @@ import java.util.TreeMap;
  * @param instanceIds the id under which other nodes list each service
  * @param suffixes what follows the names of each service's tags, in the order of the services
  */
-record Offer(
+record OfferedTags(
         Map<String, String> tags,
         Map<GossipRegistration, String> instanceIds,
         Map<GossipRegistration, String> suffixes) {
 
-    static final Offer NONE = new Offer(Map.of(), Map.of(), Map.of());
+    static final OfferedTags NONE = new OfferedTags(Map.of(), Map.of(), Map.of());
 
     /**
      * Converts services to tags. If none is offered, the port and host of the first registered service are kept, so
@@ -35,7 +35,7 @@ record Offer(
      * @param registered all reachable services, offered or not, with their values
      * @param self the node
      */
-    static Offer of(
+    static OfferedTags of(
             List<GossipRegistration> offered, Map<GossipRegistration, ServiceRegistration> registered, Member self) {
         Map<String, String> tags = new TreeMap<>(
                 ServiceTags.toTags(offered.stream().map(registered::get).toList(), Map.of()));
@@ -60,7 +60,7 @@ record Offer(
             }
             ids.put(registration, chosen != null ? chosen : instance.instanceId());
         }
-        return new Offer(tags, ids, suffixes);
+        return new OfferedTags(tags, ids, suffixes);
     }
 
     /**

@@ -3,7 +3,7 @@ package io.gossip.spring.boot.registry;
 import java.time.Duration;
 
 /** Runs tasks one after the other, on a clock that tests can replace. */
-interface Timer {
+interface Scheduler {
 
     long nanoTime();
 
