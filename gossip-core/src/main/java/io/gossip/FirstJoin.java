@@ -60,9 +60,14 @@ final class FirstJoin {
         return join;
     }
 
+    /** Whether the attempt has ended, or has lasted as long as it may. */
+    boolean isOver(Duration limit) {
+        return ended.isDone() || nanosLeft(limit) <= 0;
+    }
+
     /** See {@link GossipNode#firstJoin}. */
     CompletableFuture<Optional<String>> outcome(Duration limit) {
-        if (ended.isDone() || nanosLeft(limit) <= 0) {
+        if (isOver(limit)) {
             return CompletableFuture.completedFuture(whyAlone());
         }
         CompletableFuture<Optional<String>> outcome = new CompletableFuture<>();

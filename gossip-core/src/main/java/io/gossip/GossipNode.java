@@ -1,5 +1,6 @@
 package io.gossip;
 
+import io.gossip.discovery.Catalog;
 import io.gossip.discovery.MemberLog;
 import io.gossip.discovery.ServiceCatalog;
 import io.gossip.internal.certificate.CurrentCredentials;
@@ -8,6 +9,7 @@ import io.gossip.memberlist.Environment;
 import io.gossip.memberlist.JoinResult;
 import io.gossip.memberlist.MemberlistConfig;
 import io.gossip.runtime.DaemonThreadFactory;
+import io.gossip.runtime.Subscription;
 import io.gossip.serf.MemberStatus;
 import io.gossip.serf.NameConflict;
 import io.gossip.serf.Serf;
@@ -23,6 +25,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -37,6 +40,9 @@ public final class GossipNode implements AutoCloseable {
 
     /** How many members are asked to let this node into the cluster again under a new name. */
     private static final int MOST_ASKED = 5;
+
+    /** Keys have no owner during the first attempt to join, but for no longer than this. */
+    private static final Duration OWNERS_WAIT = Duration.ofSeconds(5);
 
     private final NodePlan plan;
     private final MemberLog memberLog;
@@ -100,6 +106,46 @@ public final class GossipNode implements AutoCloseable {
      */
     public ServiceCatalog catalog() {
         return catalog;
+    }
+
+    /**
+     * Tells which instance of a service owns a key, such as the number of a customer. This is affinity, not a lock.
+     *
+     * @param service name of the service; case matters only if two services differ in nothing else
+     * @return a new object, which is worth keeping
+     */
+    public KeyOwners keyOwners(String service) {
+        return new KeyOwners(
+                service,
+                () -> firstJoin.isOver(OWNERS_WAIT) ? catalog.current() : Catalog.EMPTY,
+                () -> serf.self().name(),
+                this::onMembersChangedOrJoined);
+    }
+
+    /** A node that stays alone ends its first join without a change of the members. */
+    private Subscription onMembersChangedOrJoined(Runnable listener) {
+        AtomicBoolean open = new AtomicBoolean(true);
+        Runnable unlessClosed = () -> {
+            if (open.get()) {
+                listener.run();
+            }
+        };
+        Runnable afterJoin = () -> {
+            CompletableFuture<Void> unused = firstJoin(OWNERS_WAIT)
+                    .thenRun(() -> resources.environment.dispatcher().dispatch(unlessClosed));
+        };
+        Subscription members = serf.onMembersChanged(() -> {
+            if (firstJoin.isOver(OWNERS_WAIT)) {
+                listener.run();
+            } else {
+                afterJoin.run(); // it has been connected again
+            }
+        });
+        afterJoin.run();
+        return () -> {
+            open.set(false);
+            members.close();
+        };
     }
 
     /**

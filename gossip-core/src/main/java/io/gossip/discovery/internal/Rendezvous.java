@@ -1,0 +1,135 @@
+package io.gossip.discovery.internal;
+
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds the owner of a key among some instances, by weighted rendezvous hashing. Each instance draws a number for the key, and the best
+ * draw wins. A draw does not depend on the other instances, so a change moves only the keys of the instance that has changed, and the
+ * second best draw is the same substitute for every caller.
+ *
+ * <p>It uses only what all members know. An instance that is suspected, or says that it is unhealthy, gets keys only if no other is left,
+ * unless that holds for most instances. Immutable; a choice takes no lock and allocates nothing.
+ *
+ * @param <T> the type of the instances
+ */
+public final class Rendezvous<T> {
+
+    /**
+     * What decides the keys of an instance. Metadata that cannot be read counts as missing.
+     *
+     * @param id its instance id
+     * @param metadata its metadata
+     * @param suspected whether the cluster suspects it
+     */
+    public record Candidate(String id, Map<String, String> metadata, boolean suspected) {
+
+        private static final int WARM = 100;
+
+        /** {@return whether it takes only calls whose hint asks for it} */
+        public boolean isHintedOnly() {
+            return Boolean.parseBoolean(text("gossip-hinted-only"));
+        }
+
+        boolean isUnhealthy() {
+            return Boolean.parseBoolean(text("gossip-unhealthy"));
+        }
+
+        double weight() {
+            return (double) number("weight", 0, Integer.MAX_VALUE, 1) * number("gossip-warmth", 1, WARM, WARM);
+        }
+
+        private String text(String name) {
+            return metadata.getOrDefault(name, "").strip();
+        }
+
+        private int number(String name, int least, int most, int otherwise) {
+            try {
+                int number = text(name).isEmpty() ? otherwise : Integer.parseInt(text(name));
+                return number >= least && number <= most ? number : otherwise;
+            } catch (NumberFormatException e) {
+                return otherwise;
+            }
+        }
+    }
+
+    private final List<T> instances;
+    private final long[] hashes;
+    private final double[] weights;
+
+    /**
+     * Prepares the choice.
+     *
+     * @param instances in any order, which matters only if two have the same id
+     * @param describe tells what decides the keys of an instance
+     */
+    public Rendezvous(List<T> instances, Function<T, Candidate> describe) {
+        this.instances = List.copyOf(instances);
+        List<Candidate> all = this.instances.stream().map(describe).toList();
+        Predicate<Candidate> suspected = unlessMost(all, Candidate::suspected);
+        Predicate<Candidate> unhealthy =
+                unlessMost(all.stream().filter(suspected.negate()).toList(), Candidate::isUnhealthy);
+        this.hashes = all.stream().mapToLong(any -> KeyHash.of(any.id())).toArray();
+        this.weights = all.stream()
+                .mapToDouble(any -> suspected.test(any) || unhealthy.test(any) ? 0 : any.weight())
+                .toArray();
+    }
+
+    /** What holds for most instances has a common cause, and the rest could not take their keys. */
+    private static Predicate<Candidate> unlessMost(List<Candidate> all, Predicate<Candidate> trouble) {
+        return 2 * all.stream().filter(trouble).count() > all.size() ? any -> false : trouble;
+    }
+
+    /**
+     * Finds the owner of a key.
+     *
+     * @param key any text
+     * @return null if there is no instance
+     */
+    public @Nullable T owner(String key) {
+        return owner(key, any -> true);
+    }
+
+    /**
+     * Finds the owner of a key, or its first substitute that is usable.
+     *
+     * @param key any text
+     * @param usable asked only about the few instances that beat all before them
+     * @return null if no instance is usable
+     */
+    public @Nullable T owner(String key, Predicate<? super T> usable) {
+        long hash = KeyHash.of(key);
+        int best = -1;
+        long bestDraw = 0;
+        double bestWeight = 0;
+        for (int i = 0; i < hashes.length; i++) {
+            long draw = KeyHash.draw(hash, hashes[i]);
+            if ((best < 0 || beats(draw, weights[i], bestDraw, bestWeight)) && usable.test(instances.get(i))) {
+                best = i;
+                bestDraw = draw;
+                bestWeight = weights[i];
+            }
+        }
+        return best < 0 ? null : instances.get(best);
+    }
+
+    /**
+     * The lower {@code -ln(draw) / weight} wins. Logarithms are slow, and rarely needed: {@code -ln(x)} lies between {@code 1 - x} and
+     * {@code (1 - x) / x}. Only {@link StrictMath} gives the same result on every machine.
+     */
+    private static boolean beats(long draw, double weight, long otherDraw, double otherWeight) {
+        if (weight == otherWeight) {
+            return draw > otherDraw;
+        }
+        double own = KeyHash.fraction(draw);
+        double other = KeyHash.fraction(otherDraw);
+        double ownAtLeast = (1 - own) * otherWeight;
+        double otherAtLeast = (1 - other) * weight;
+        return ownAtLeast * other < otherAtLeast
+                && (ownAtLeast < otherAtLeast * own
+                        || StrictMath.log(own) * otherWeight > StrictMath.log(other) * weight);
+    }
+}
