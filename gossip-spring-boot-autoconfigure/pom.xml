@@ -153,6 +153,12 @@
             <artifactId>spring-grpc-core</artifactId>
             <optional>true</optional>
         </dependency>
+        <!-- The policy that routes gRPC calls by key and zone builds on round_robin. Every gRPC transport brings this along. -->
+        <dependency>
+            <groupId>io.grpc</groupId>
+            <artifactId>grpc-util</artifactId>
+            <optional>true</optional>
+        </dependency>
         <!-- Keeps the contexts of an application's tests out of real clusters. -->
         <dependency>
             <groupId>org.springframework.boot</groupId>

@@ -4,11 +4,12 @@ import io.gossip.internal.ProcessWatch;
 import io.gossip.spring.boot.GossipProperties;
 import io.gossip.spring.boot.discovery.GossipServiceInstance;
 import io.gossip.spring.boot.internal.Outcome;
-import io.gossip.spring.boot.loadbalancer.internal.InstanceAddress;
 import io.gossip.spring.boot.loadbalancer.internal.BalancedService;
 import io.gossip.spring.boot.loadbalancer.internal.BalancedServices;
 import io.gossip.spring.boot.loadbalancer.internal.Connectivity;
 import io.gossip.spring.boot.loadbalancer.internal.Hints;
+import io.gossip.spring.boot.loadbalancer.internal.InstanceAddress;
+import io.gossip.spring.boot.loadbalancer.internal.Zones;
 import io.gossip.spring.boot.loadbalancer.internal.choice.RankingLoadBalancer;
 import java.util.List;
 import java.util.Map;
@@ -55,10 +56,12 @@ public class ChoiceBenchmark extends MicroBenchmark {
                 .toList();
         Connectivity connectivity =
                 new Connectivity(true, new AllRunning(), address -> new CompletableFuture<>(), System::nanoTime);
+        GossipProperties.Loadbalancer settings = new GossipProperties.Loadbalancer(true, true, true);
         service = new BalancedServices(
-                        new GossipProperties.Loadbalancer(true, true, true),
+                        settings,
                         connectivity,
                         name -> offered,
+                        name -> new Zones(name, settings, () -> null, Map::of, System::nanoTime),
                         System::nanoTime)
                 .of("stock");
         balancer = new RankingLoadBalancer(

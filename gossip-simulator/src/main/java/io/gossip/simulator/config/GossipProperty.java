@@ -53,6 +53,8 @@ record GossipProperty(String name, Kind kind, boolean isUsed) {
             ignored("gossip.loadbalancer.avoid-sick", Kind.VALUE),
             ignored("gossip.loadbalancer.avoid-sick-except", Kind.LIST),
             ignored("gossip.loadbalancer.use-weights", Kind.VALUE),
+            ignored("gossip.loadbalancer.zone-overload", Kind.VALUE),
+            ignored("gossip.loadbalancer.key-headers", Kind.MAP),
             ignored("gossip.registration.drain-delay", Kind.VALUE),
             ignored("gossip.registration.initial-status", Kind.VALUE),
             ignored("gossip.registration.health", Kind.VALUE),

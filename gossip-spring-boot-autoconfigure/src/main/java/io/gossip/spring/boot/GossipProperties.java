@@ -633,6 +633,10 @@ public record GossipProperties(
      * @param avoidSick Whether to avoid instances whose calls fail, hang or are much slower than those of the others.
      * @param useWeights Whether the metadata "weight" of an instance determines its share of the calls.
      * @param avoidSickExcept Names of the services whose instances are not avoided for failing, hanging or slow calls.
+     * @param zoneOverload How many calls an instance may get so that calls stay in their zone, as a multiple of the
+     *     average, such as 1.25. Further calls go to other zones. By default calls stay while their zone has an instance.
+     * @param keyHeaders For each name of a service, the header or gRPC metadata with the key of a call. Calls with the same
+     *     key go to the same instance.
      */
     public record Loadbalancer(
             @DefaultValue("true") boolean avoidSuspected,
@@ -640,7 +644,9 @@ public record GossipProperties(
             @DefaultValue("true") boolean retryRefused,
             @DefaultValue("true") boolean avoidSick,
             @DefaultValue("false") boolean useWeights,
-            @DefaultValue List<String> avoidSickExcept) {
+            @DefaultValue List<String> avoidSickExcept,
+            @Nullable Double zoneOverload,
+            @DefaultValue Map<String, String> keyHeaders) {
 
         /**
          * Creates the settings.
@@ -651,10 +657,35 @@ public record GossipProperties(
          * @param avoidSick see above
          * @param useWeights see above
          * @param avoidSickExcept see above
+         * @param zoneOverload see above
+         * @param keyHeaders see above
          */
         @ConstructorBinding
         public Loadbalancer {
             avoidSickExcept = texts(avoidSickExcept);
+            keyHeaders = new LinkedHashMap<>(keyHeaders);
+            keyHeaders.replaceAll((service, header) -> text(header));
+            keyHeaders.values().removeIf(String::isEmpty);
+        }
+
+        /**
+         * Settings that prefer the own zone strictly, and route no call by its key. Kept for compatibility.
+         *
+         * @param avoidSuspected see above
+         * @param learnFromCalls see above
+         * @param retryRefused see above
+         * @param avoidSick see above
+         * @param useWeights see above
+         * @param avoidSickExcept see above
+         */
+        public Loadbalancer(
+                boolean avoidSuspected,
+                boolean learnFromCalls,
+                boolean retryRefused,
+                boolean avoidSick,
+                boolean useWeights,
+                List<String> avoidSickExcept) {
+            this(avoidSuspected, learnFromCalls, retryRefused, avoidSick, useWeights, avoidSickExcept, null, Map.of());
         }
 
         /**

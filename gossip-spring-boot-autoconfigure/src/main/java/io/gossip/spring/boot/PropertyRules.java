@@ -41,6 +41,7 @@ final class PropertyRules {
         notNegative("gossip.leave-timeout", properties.leaveTimeout());
         between("gossip.expected-members", properties.expectedMembers(), 1, Integer.MAX_VALUE);
 
+        checkRouting(properties.loadbalancer());
         GossipProperties.Registration registration = properties.registration();
         checkHost(registration.host());
         between("gossip.registration.port", registration.port(), 1, MAX_PORT);
@@ -62,6 +63,23 @@ final class PropertyRules {
             leavesTheSchemaAlone("gossip.tags.", properties.tags());
             leavesTheSchemaAlone("gossip.registration.metadata.", registration.metadata());
         }
+    }
+
+    private static void checkRouting(GossipProperties.Loadbalancer settings) {
+        Double overload = settings.zoneOverload();
+        if (overload != null && !(overload >= 1 && Double.isFinite(overload))) {
+            throw new ConfigurationException(
+                    "gossip.loadbalancer.zone-overload", overload, "1 or more, for instance 1.25");
+        }
+        settings.keyHeaders().forEach((service, header) -> {
+            // The names that both HTTP and gRPC allow for text.
+            if (!header.matches("[A-Za-z0-9._-]+(?<!(?i)-bin)")) {
+                throw new ConfigurationException(
+                        "gossip.loadbalancer.key-headers." + service,
+                        "'" + header + "'",
+                        "the name of one header: letters, digits, '-', '_' and '.', and not ending in -bin");
+            }
+        });
     }
 
     /** Rejects a host that other members could not call. */

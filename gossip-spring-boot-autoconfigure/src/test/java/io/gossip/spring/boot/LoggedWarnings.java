@@ -9,11 +9,11 @@ import java.util.stream.Collectors;
 import org.slf4j.LoggerFactory;
 
 /** What a class warns of, although the log of the tests is off. */
-final class LoggedWarnings {
+public final class LoggedWarnings {
 
     private LoggedWarnings() {}
 
-    static String of(Class<?> source, Runnable action) {
+    public static String of(Class<?> source, Runnable action) {
         Logger logger = (Logger) LoggerFactory.getLogger(source);
         ListAppender<ILoggingEvent> lines = new ListAppender<>();
         lines.start();

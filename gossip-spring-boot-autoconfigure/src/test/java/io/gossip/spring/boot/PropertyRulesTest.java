@@ -38,6 +38,27 @@ class PropertyRulesTest {
     }
 
     @ParameterizedTest
+    @ValueSource(strings = {"X-Key:", "X-Key,X-User", "Schlüssel", "key-BIN"})
+    void rejectsAKeyHeaderThatCallsCannotCarry(String header) {
+        GossipProperties properties = bind(Map.of("gossip.loadbalancer.key-headers.billing", header));
+
+        assertThatExceptionOfType(ConfigurationException.class)
+                .isThrownBy(() -> PropertyRules.check(properties))
+                .withMessageContainingAll("gossip.loadbalancer.key-headers.billing", header, "letters, digits");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            quoteCharacter = '|',
+            value = {"1.25, 1.25", "| 1.250 |, 1.25", "'1.25', 1.25", "2, 2", "||,"})
+    void acceptsOtherSpellingsOfTheZoneOverload(String text, Double value) {
+        GossipProperties properties = GossipProperties.of(
+                new Binder(new MapConfigurationPropertySource(Map.of("gossip.loadbalancer.zone-overload", text))));
+
+        assertThat(properties.loadbalancer().zoneOverload()).isEqualTo(value);
+    }
+
+    @ParameterizedTest
     @CsvSource({
         "bind-port, -1, -1, 0 to 65535",
         "bind-port, 65536, 65536, 0 to 65535",
@@ -48,6 +69,9 @@ class PropertyRulesTest {
         "bind-address, 7946, '''7946''', a literal IP address",
         "advertise-port, 7946, 7946, set together with gossip.advertise-address",
         "leave-timeout, -1s, PT-1S, zero or longer",
+        "loadbalancer.zone-overload, 0.25, 0.25, '1 or more, for instance 1.25'",
+        "loadbalancer.zone-overload, NaN, NaN, '1 or more, for instance 1.25'",
+        "loadbalancer.zone-overload, Infinity, Infinity, '1 or more, for instance 1.25'",
         "registration.port, 0, 0, 1 to 65535",
         "registration.port, 65536, 65536, 1 to 65535",
         "registration.warm-up, -1s, PT-1S, zero or longer",

@@ -7,6 +7,7 @@ import io.gossip.serf.Serf;
 import io.gossip.spring.boot.GossipAutoConfiguration;
 import io.gossip.spring.boot.GossipProperties;
 import io.gossip.spring.boot.internal.AvoidedInstances;
+import io.gossip.spring.boot.internal.OverloadedZones;
 import io.gossip.spring.boot.internal.ServiceWeight;
 import io.gossip.spring.boot.registry.ServiceStatus;
 import java.util.List;
@@ -65,10 +66,12 @@ public final class GossipEndpointAutoConfiguration {
             GossipNode node,
             GossipProperties properties,
             Environment environment,
-            ObjectProvider<AvoidedInstances> avoided) {
+            ObjectProvider<AvoidedInstances> avoided,
+            ObjectProvider<OverloadedZones> zones) {
         String path = environment.getProperty("management.endpoints.web.path-mapping.gossippage", "gossippage");
         return new GossipPageEndpoint(
-                new PageState(node, properties.expectedMembers(), orNone(avoided)),
+                new PageState(
+                        node, properties.expectedMembers(), orNone(avoided), zones.getIfAvailable(() -> List::of)),
                 path.substring(path.lastIndexOf('/') + 1));
     }
 

@@ -8,6 +8,7 @@ import io.gossip.serf.MemberView;
 import io.gossip.serf.Serf;
 import io.gossip.spring.boot.actuate.GossipEndpoint.ClusterDescriptor;
 import io.gossip.spring.boot.internal.AvoidedInstances;
+import io.gossip.spring.boot.internal.OverloadedZones;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
@@ -36,6 +37,7 @@ final class PageState {
     private final Serf serf;
     private final @Nullable Integer expectedMembers;
     private final GossipEndpoint cluster;
+    private final OverloadedZones zones;
     private long askedAtNanos = System.nanoTime() - PAUSE_NANOS;
     private volatile Answers answers = new Answers(List.of(), null);
 
@@ -44,8 +46,9 @@ final class PageState {
      *
      * @param expectedMembers how many members the cluster should have; null if that is unknown
      */
-    PageState(GossipNode node, @Nullable Integer expectedMembers, AvoidedInstances avoided) {
+    PageState(GossipNode node, @Nullable Integer expectedMembers, AvoidedInstances avoided, OverloadedZones zones) {
         this.node = node;
+        this.zones = zones;
         this.serf = node.serf();
         this.expectedMembers = expectedMembers;
         this.cluster = new GossipEndpoint(serf, avoided);
@@ -64,7 +67,8 @@ final class PageState {
                 expectedMembers,
                 node.certificate()
                         .map(own -> CertificateDescriptor.of(own, node.certificateWarnings()))
-                        .orElse(null));
+                        .orElse(null),
+                zones.all());
     }
 
     private synchronized void askMembers() {
@@ -124,6 +128,7 @@ final class PageState {
      * @param news how fast the last change spread; null if it is unknown, or not all members have learned of it
      * @param expectedMembers how many members the cluster should have; null if that is unknown
      * @param certificate the certificate of this node; null if it has none
+     * @param overloadedZones where calls that stay in their zone give instances more than twice the average
      */
     record StateDescriptor(
             Instant time,
@@ -132,7 +137,8 @@ final class PageState {
             @Nullable RoundTripsDescriptor roundTrips,
             @Nullable NewsDescriptor news,
             @Nullable Integer expectedMembers,
-            @Nullable CertificateDescriptor certificate)
+            @Nullable CertificateDescriptor certificate,
+            List<OverloadedZones.Overload> overloadedZones)
             implements OperationResponseBody {}
 
     /** Whose certificate it is, when it is valid, and what is wrong with it or with its renewal. */

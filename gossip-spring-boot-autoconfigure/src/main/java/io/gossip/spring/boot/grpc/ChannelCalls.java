@@ -67,7 +67,7 @@ final class ChannelCalls implements ClientInterceptor {
             Recipient current = recipient;
             SocketAddress address = transport.get(Grpc.TRANSPORT_ATTR_REMOTE_ADDR);
             if (current != null && address != null) {
-                current.instances.started(address, method, this);
+                current.instances.started(address, method, headers, this);
             }
         }
 

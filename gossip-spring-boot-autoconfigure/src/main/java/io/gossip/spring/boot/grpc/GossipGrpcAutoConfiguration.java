@@ -7,6 +7,8 @@ import io.gossip.spring.boot.GossipAutoConfiguration;
 import io.gossip.spring.boot.GossipProperties;
 import io.gossip.spring.boot.discovery.GossipDiscoveryClient;
 import io.gossip.spring.boot.internal.ServedCalls;
+import io.gossip.spring.boot.loadbalancer.internal.ZonesByService;
+import io.gossip.spring.boot.loadbalancer.internal.ZonesConfiguration;
 import io.gossip.spring.boot.registry.GossipRegistration;
 import io.gossip.spring.boot.registry.GossipServiceRegistry;
 import io.gossip.spring.boot.registry.GossipServiceRegistryAutoConfiguration;
@@ -22,6 +24,8 @@ import org.springframework.cloud.client.ConditionalOnDiscoveryEnabled;
 import org.springframework.cloud.client.discovery.DiscoveryClient;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Import;
+import org.springframework.core.env.Environment;
 import org.springframework.grpc.client.GrpcChannelBuilderCustomizer;
 import org.springframework.grpc.server.ServerBuilderCustomizer;
 import org.springframework.grpc.server.lifecycle.GrpcServerStartedEvent;
@@ -35,6 +39,7 @@ public final class GossipGrpcAutoConfiguration {
     /** For all gRPC clients, with or without Spring gRPC. */
     @Configuration(proxyBeanMethods = false)
     @ConditionalOnDiscoveryEnabled
+    @Import(ZonesConfiguration.class)
     static class Client {
 
         @Bean
@@ -42,10 +47,16 @@ public final class GossipGrpcAutoConfiguration {
                 ObjectProvider<DiscoveryClient> client,
                 ObjectProvider<ServiceCatalog> catalog,
                 ObjectProvider<GossipProperties> properties,
+                ObjectProvider<ZonesByService> zones,
                 ObjectProvider<Serf> serf) {
             return new GossipNameResolverProvider(
                     () -> client.getIfAvailable(() -> new GossipDiscoveryClient(catalog.getObject())),
                     () -> properties.getObject().loadbalancer(),
+                    service -> {
+                        Serf node = serf.getObject();
+                        return zones.getObject()
+                                .of(service, () -> node.self().tags().get("zone"));
+                    },
                     member -> {
                         if (properties.getObject().loadbalancer().learnFromCalls()) {
                             serf.getObject().probeNow(member);
@@ -63,9 +74,20 @@ public final class GossipGrpcAutoConfiguration {
 
         @Bean
         <T extends ManagedChannelBuilder<T>> GrpcChannelBuilderCustomizer<T> gossipChannelBuilderCustomizer(
-                GossipNameResolverProvider provider, GossipProperties properties) {
+                GossipNameResolverProvider provider, GossipProperties properties, Environment environment) {
             return (target, channel) -> {
                 channel.setNameResolverArg(GossipNameResolverProvider.OWNER, provider);
+                // The target may be the name of a channel in Spring Boot's properties. A policy that is set there
+                // stays.
+                String settings = "spring.grpc.client.channel." + target;
+                if (provider.isRouted(environment
+                                .getProperty(settings + ".target", target)
+                                .strip())
+                        && environment
+                                .getProperty(settings + ".default.load-balancing-policy", "round_robin")
+                                .equals("round_robin")) {
+                    channel.defaultLoadBalancingPolicy(RoutingPolicy.NAME);
+                }
                 if (properties.loadbalancer().learnFromCalls()) {
                     ChannelCalls calls = new ChannelCalls();
                     channel.setNameResolverArg(ChannelCalls.KEY, calls).intercept(calls);

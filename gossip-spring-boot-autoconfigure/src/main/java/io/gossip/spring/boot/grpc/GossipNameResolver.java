@@ -2,6 +2,7 @@ package io.gossip.spring.boot.grpc;
 
 import io.gossip.spring.boot.discovery.GossipServiceInstance;
 import io.gossip.spring.boot.internal.SelfReport;
+import io.grpc.Attributes;
 import io.grpc.EquivalentAddressGroup;
 import io.grpc.NameResolver;
 import io.grpc.Status;
@@ -102,7 +103,7 @@ final class GossipNameResolver extends NameResolver {
     private long asked;
     private long answered;
 
-    /** The addresses that gRPC was last given, or the reason why there are none; null if it needs an answer. */
+    /** The addresses or routes that gRPC was last given, or the reason why there are none; null if it needs an answer. */
     private @Nullable Object reported;
 
     private SynchronizationContext.@Nullable ScheduledHandle trial;
@@ -227,9 +228,15 @@ final class GossipNameResolver extends NameResolver {
             trial = channel.schedule(
                     this::choose, TRIAL_CHECK_SECONDS, TimeUnit.SECONDS, args.getScheduledExecutorService());
         }
-        if (!choice.addresses().equals(reported)) {
-            reported = choice.addresses();
-            report(listener, StatusOr.fromValue(choice.addresses()));
+        Object news = instances.isRouted() ? choice.routes() : choice.addresses();
+        if (!news.equals(reported)) {
+            reported = news;
+            listener.onResult2(ResolutionResult.newBuilder()
+                    .setAddressesOrError(StatusOr.fromValue(choice.addresses()))
+                    .setAttributes(Attributes.newBuilder()
+                            .set(ChannelRoutes.KEY, choice.routes())
+                            .build())
+                    .build());
         }
     }
 

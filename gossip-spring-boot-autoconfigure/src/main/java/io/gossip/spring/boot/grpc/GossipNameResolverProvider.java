@@ -2,6 +2,10 @@ package io.gossip.spring.boot.grpc;
 
 import io.gossip.spring.boot.GossipProperties;
 import io.gossip.spring.boot.internal.ReportsChangedEvent;
+import io.gossip.spring.boot.loadbalancer.internal.BalancedService;
+import io.gossip.spring.boot.loadbalancer.internal.Zones;
+import io.grpc.LoadBalancerProvider;
+import io.grpc.LoadBalancerRegistry;
 import io.grpc.NameResolver;
 import io.grpc.NameResolverProvider;
 import io.grpc.NameResolverRegistry;
@@ -9,6 +13,7 @@ import java.net.URI;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -42,6 +47,8 @@ final class GossipNameResolverProvider extends NameResolverProvider
 
     private final Supplier<DiscoveryClient> client;
     private final Supplier<GossipProperties.Loadbalancer> settings;
+    private final Function<String, Zones> zones;
+    private final LoadBalancerProvider policy = new RoutingPolicy.Provider();
     private final LongSupplier nanoTime;
     private final Consumer<String> probe;
     private final Set<GossipNameResolver> resolvers = ConcurrentHashMap.newKeySet();
@@ -51,16 +58,19 @@ final class GossipNameResolverProvider extends NameResolverProvider
      *
      * @param client supplies the discovery client when the first channel is built
      * @param settings what to avoid; evaluated for each channel
+     * @param zones finds the zones of a service by its name in the log
      * @param probe probes the member with the given name, because it may be the one that has refused a connection
      * @param nanoTime the clock
      */
     GossipNameResolverProvider(
             Supplier<DiscoveryClient> client,
             Supplier<GossipProperties.Loadbalancer> settings,
+            Function<String, Zones> zones,
             Consumer<String> probe,
             LongSupplier nanoTime) {
         this.client = SingletonSupplier.of(client);
         this.settings = settings;
+        this.zones = zones;
         this.nanoTime = nanoTime;
         this.probe = probe;
     }
@@ -68,11 +78,13 @@ final class GossipNameResolverProvider extends NameResolverProvider
     @Override
     public void postProcessBeanFactory(ConfigurableListableBeanFactory beanFactory) {
         NameResolverRegistry.getDefaultRegistry().register(this);
+        LoadBalancerRegistry.getDefaultRegistry().register(policy);
     }
 
     @Override
     public void destroy() {
         NameResolverRegistry.getDefaultRegistry().deregister(this);
+        LoadBalancerRegistry.getDefaultRegistry().deregister(policy);
     }
 
     @Override
@@ -90,12 +102,23 @@ final class GossipNameResolverProvider extends NameResolverProvider
                 service(target.getRawSchemeSpecificPart()),
                 service,
                 client.get(),
-                new ChannelInstances(service, settings.get(), nanoTime),
+                instancesOf(service),
                 probe,
                 args,
                 resolvers::remove);
         resolvers.add(resolver);
         return resolver;
+    }
+
+    private ChannelInstances instancesOf(String service) {
+        return new ChannelInstances(service, settings.get(), zones.apply(service + BalancedService.GRPC), nanoTime);
+    }
+
+    /** Whether a channel with this target needs the {@link RoutingPolicy} to follow the settings. */
+    boolean isRouted(String target) {
+        String prefix = SCHEME + ":";
+        return target.regionMatches(true, 0, prefix, 0, prefix.length())
+                && instancesOf(service(target.substring(prefix.length()))).isRouted();
     }
 
     /** The name in {@code ///billing}, {@code //billing} or {@code billing}. */

@@ -2,10 +2,10 @@ package io.gossip.spring.boot.loadbalancer;
 
 import io.gossip.spring.boot.discovery.GossipServiceInstance;
 import io.gossip.spring.boot.internal.Outcome;
-import io.gossip.spring.boot.loadbalancer.internal.InstanceAddress;
 import io.gossip.spring.boot.loadbalancer.internal.Attempts;
 import io.gossip.spring.boot.loadbalancer.internal.BalancedService;
 import io.gossip.spring.boot.loadbalancer.internal.Connectivity;
+import io.gossip.spring.boot.loadbalancer.internal.InstanceAddress;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -56,7 +56,10 @@ final class CallResults implements LoadBalancerLifecycle<Object, Object, Service
         ServiceInstance instance = chosen.getServer();
         if (instance != null) {
             connectivity.called(service.asListed(instance));
-            service.judge().started(InstanceAddress.of(instance), request);
+            // A key whose calls fail or are slow would do so at any instance, so it must not speak against its owner.
+            if (service.keyOf(request) == null) {
+                service.judge().started(InstanceAddress.of(instance), request);
+            }
             Attempts attempts = Attempts.of(request);
             if (attempts != null) {
                 attempts.begin(service, request);

@@ -9,6 +9,8 @@ import io.gossip.spring.boot.internal.SpringTests;
 import io.gossip.spring.boot.loadbalancer.internal.BalancedServices;
 import io.gossip.spring.boot.loadbalancer.internal.ConnectionTests;
 import io.gossip.spring.boot.loadbalancer.internal.Connectivity;
+import io.gossip.spring.boot.loadbalancer.internal.ZonesByService;
+import io.gossip.spring.boot.loadbalancer.internal.ZonesConfiguration;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
@@ -24,6 +26,7 @@ import org.springframework.cloud.loadbalancer.config.LoadBalancerZoneConfig;
 import org.springframework.cloud.loadbalancer.support.LoadBalancerClientFactory;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Import;
 import org.springframework.core.env.Environment;
 
 /**
@@ -36,6 +39,7 @@ import org.springframework.core.env.Environment;
 @ConditionalOnBean(GossipNode.class)
 @ConditionalOnBooleanProperty(name = "spring.cloud.loadbalancer.enabled", matchIfMissing = true)
 @LoadBalancerClients(defaultConfiguration = GossipLoadBalancerClientConfiguration.class)
+@Import(ZonesConfiguration.class)
 public final class GossipLoadBalancerAutoConfiguration {
 
     @Bean
@@ -57,8 +61,17 @@ public final class GossipLoadBalancerAutoConfiguration {
 
     @Bean
     BalancedServices gossipBalancedServices(
-            GossipProperties properties, Connectivity connectivity, CatalogView members) {
-        return new BalancedServices(properties.loadbalancer(), connectivity, members::instances, System::nanoTime);
+            GossipProperties properties,
+            Connectivity connectivity,
+            CatalogView members,
+            ZonesByService zones,
+            LoadBalancerZoneConfig ownZone) {
+        return new BalancedServices(
+                properties.loadbalancer(),
+                connectivity,
+                members::instances,
+                name -> zones.of(name, ownZone::getZone),
+                System::nanoTime);
     }
 
     @Configuration(proxyBeanMethods = false)

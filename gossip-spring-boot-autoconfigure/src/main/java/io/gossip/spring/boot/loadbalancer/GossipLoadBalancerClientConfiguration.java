@@ -75,7 +75,8 @@ public class GossipLoadBalancerClientConfiguration {
             LoadBalancerZoneConfig zone,
             LoadBalancerClientFactory factory) {
         ServiceInstanceListSupplier hinted = new HintedInstanceListSupplier(all, factory);
-        return new ZonedInstanceListSupplier(new PreferredInstanceListSupplier(hinted, service), zone, factory);
+        return new ZonedInstanceListSupplier(
+                new PreferredInstanceListSupplier(hinted, service), service, zone, factory);
     }
 
     /** Public for the same reason as the outer class. */

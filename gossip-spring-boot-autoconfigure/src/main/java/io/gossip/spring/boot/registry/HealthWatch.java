@@ -41,7 +41,8 @@ final class HealthWatch {
      * @param check begins a check, whose result is the problem, if there is one
      * @param onChange gets the problem when the application becomes unhealthy, and nothing when it recovers
      */
-    HealthWatch(Scheduler timer, Supplier<CompletableFuture<Optional<String>>> check, Consumer<Optional<String>> onChange) {
+    HealthWatch(
+            Scheduler timer, Supplier<CompletableFuture<Optional<String>>> check, Consumer<Optional<String>> onChange) {
         this.timer = timer;
         this.check = check;
         this.onChange = onChange;

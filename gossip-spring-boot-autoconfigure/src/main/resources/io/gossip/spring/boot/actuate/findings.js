@@ -10,7 +10,7 @@ const COMPARE_CERTIFICATES = "Compare gossip.ssl.bundle: all nodes need a valid 
 const MERGED = "Two clusters that did not know each other have merged"; // how the warning of serf/Mergers begins
 
 /* Returns {level, title, cause, advice} for each problem, the most important one first. */
-export function findings({ now, self, members, present, history, views, expectedMembers, certificate, avoided }) {
+export function findings({ now, self, members, present, history, views, expectedMembers, certificate, avoided, overloadedZones }) {
   const found = [];
   const add = (level, title, cause, advice) => found.push({ level, title, cause, advice });
   const isMerger = ({ text }) => text.startsWith(MERGED), warnings = (self.warnings ?? []).filter(warning => !isMerger(warning));
@@ -89,6 +89,12 @@ export function findings({ now, self, members, present, history, views, expected
     add("warn", "Calls avoid the instance " + address + " of " + service + ": " + explanation,
       "This began " + ago(now - Date.parse(since)) + ". The instance gets its share again when it has recovered.",
       reason === "unhealthy" ? "Look at its endpoint health." : "Look at its log, and at what it depends on.");
+  }
+
+  for (const { service, zone, factor } of (overloadedZones ?? []).slice(0, 10)) {
+    add("warn", "The instances of " + service + " in the zone " + zone + " get " + factor + " times the average of the calls from this service",
+      "Calls stay in their zone, and this zone has few instances for its callers.",
+      "Set gossip.loadbalancer.zone-overload, for instance to 1.25, or start more instances in that zone.");
   }
 
   const differing = views.filter(view => view.answered && !view.agrees);

@@ -10,6 +10,7 @@ import static org.mockito.Mockito.when;
 import io.gossip.spring.boot.GossipProperties.Loadbalancer;
 import io.gossip.spring.boot.discovery.GossipServiceInstance;
 import io.gossip.spring.boot.internal.SelfReport;
+import io.gossip.spring.boot.loadbalancer.internal.Zones;
 import io.grpc.Attributes;
 import io.grpc.ClientStreamTracer;
 import io.grpc.EquivalentAddressGroup;
@@ -61,7 +62,7 @@ class GossipNameResolverTest {
     private final Deque<Runnable> timers = new ArrayDeque<>();
 
     private final GossipNameResolverProvider provider =
-            new GossipNameResolverProvider(Services::new, () -> settings, probed::add, () -> now);
+            new GossipNameResolverProvider(Services::new, () -> settings, this::noZones, probed::add, () -> now);
 
     @Test
     void returnsOnlyInstancesWithAValidGrpcPort() {
@@ -481,6 +482,7 @@ class GossipNameResolverTest {
                     throw new AssertionError("another context");
                 },
                 () -> settings,
+                this::noZones,
                 probed::add,
                 () -> now);
 
@@ -491,6 +493,10 @@ class GossipNameResolverTest {
         runBlocking();
 
         assertThat(asked).containsExactly("billing");
+    }
+
+    private Zones noZones(String service) {
+        return new Zones(service, settings, () -> null, Map::of, () -> now);
     }
 
     private NameResolver.Args.Builder args() {

@@ -20,6 +20,8 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.springframework.cloud.client.ServiceInstance;
+import org.springframework.cloud.client.loadbalancer.Request;
+import org.springframework.cloud.client.loadbalancer.RequestData;
 
 /**
  * All that this application knows about the instances of one service: what the cluster says, what they
@@ -32,13 +34,19 @@ public final class BalancedService {
 
     /** The log for one list of members, one ruling and one version of the refusals. */
     private record Knowledge(
-            List<ServiceInstance> members, Ruling<InstanceAddress> ruling, long refusals, long version, AvoidanceLog log) {}
+            List<ServiceInstance> members,
+            Ruling<InstanceAddress> ruling,
+            long refusals,
+            long version,
+            AvoidanceLog log) {}
 
     private final String name;
     private final GossipProperties.Loadbalancer settings;
     private final @Nullable Connectivity connectivity;
     private final Supplier<List<ServiceInstance>> members;
     private final Judge<InstanceAddress> judge;
+    private final Zones zones;
+    private final @Nullable String keyHeader;
     private final Ranking alive;
     private final Ranking ranking;
     private final AtomicReference<Knowledge> state;
@@ -57,12 +65,15 @@ public final class BalancedService {
             GossipProperties.Loadbalancer settings,
             @Nullable Connectivity connectivity,
             Supplier<List<ServiceInstance>> members,
-            Judge<InstanceAddress> judge) {
+            Judge<InstanceAddress> judge,
+            Zones zones) {
         this.name = name;
         this.settings = settings;
         this.connectivity = connectivity;
         this.members = members;
         this.judge = judge;
+        this.zones = zones;
+        this.keyHeader = Keys.headerFor(name.replace(GRPC, ""), settings.keyHeaders());
         this.alive = new Ranking(
                 this::isRefusing, settings.avoidSuspected() ? PreferredInstances::isSuspected : any -> false);
         this.ranking = alive.withUnwell(instance -> isDrained(instance) || isSick(instance));
@@ -76,6 +87,31 @@ public final class BalancedService {
 
     public Judge<InstanceAddress> judge() {
         return judge;
+    }
+
+    public Zones zones() {
+        return zones;
+    }
+
+    /** The header with the key of a call; null if the service is not routed by key. */
+    public @Nullable String keyHeader() {
+        return keyHeader;
+    }
+
+    /** The key of an HTTP call; null if it has none. */
+    public @Nullable String keyOf(@Nullable Request<?> request) {
+        if (keyHeader == null) {
+            return null;
+        }
+        RequestData call = Attempts.dataOf(request);
+        return call == null || call.getHeaders() == null
+                ? null
+                : Keys.in(call.getHeaders().getFirst(keyHeader));
+    }
+
+    /** Whether the load balancer needs the instances of all zones for a call. One of the application never does. */
+    public boolean choosesAmongAllZones(@Nullable Request<?> request) {
+        return moved && (zones.isBounded() || keyOf(request) != null);
     }
 
     /** The ranking that ignores sickness. */
@@ -186,7 +222,8 @@ public final class BalancedService {
     private Map<InstanceAddress, Reason> reasons(List<ServiceInstance> listed, Ruling<InstanceAddress> ruling) {
         Map<InstanceAddress, Reason> reasons = new HashMap<>();
         ruling.avoided().forEach((address, trouble) -> reasons.put(address, Reason.valueOf(trouble.name())));
-        Set<InstanceAddress> used = alive.best(listed).stream().map(InstanceAddress::of).collect(Collectors.toSet());
+        Set<InstanceAddress> used =
+                alive.best(listed).stream().map(InstanceAddress::of).collect(Collectors.toSet());
         for (ServiceInstance instance : listed) {
             InstanceAddress address = InstanceAddress.of(instance);
             if (!used.contains(address)) {

@@ -26,13 +26,15 @@ public final class BalancedServices implements AvoidedInstances {
             GossipProperties.Loadbalancer settings,
             Connectivity connectivity,
             Function<String, List<ServiceInstance>> members,
+            Function<String, Zones> zones,
             LongSupplier nanoTime) {
         this.create = name -> new BalancedService(
                 name,
                 settings,
                 connectivity,
                 () -> members.apply(name),
-                new Judge<>(nanoTime, () -> ThreadLocalRandom.current().nextDouble()));
+                new Judge<>(nanoTime, () -> ThreadLocalRandom.current().nextDouble()),
+                zones.apply(name));
     }
 
     /** Finds or creates a service. */

@@ -18,7 +18,8 @@ public record InstanceAddress(String host, int port) {
      */
     public static InstanceAddress of(ServiceInstance instance) {
         int port = instance.getPort();
-        return new InstanceAddress(String.valueOf(instance.getHost()), port >= 0 ? port : instance.isSecure() ? 443 : 80);
+        return new InstanceAddress(
+                String.valueOf(instance.getHost()), port >= 0 ? port : instance.isSecure() ? 443 : 80);
     }
 
     @Override

@@ -95,7 +95,8 @@ public final class Ranking {
                         && !(tried.isEmpty() && alive(offered).contains(instance)));
     }
 
-    private boolean rulesOut(ServiceInstance instance) {
+    /** Whether a call must not go to an instance, or cannot reach it. */
+    public boolean rulesOut(ServiceInstance instance) {
         return barred.test(instance) || hasTried(instance) || refusing.test(instance);
     }
 

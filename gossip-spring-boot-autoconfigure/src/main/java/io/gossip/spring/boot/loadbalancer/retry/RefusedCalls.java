@@ -42,7 +42,8 @@ final class RefusedCalls {
         T send() throws E;
     }
 
-    <T, E extends Exception> T repeat(Attempts attempts, BooleanSupplier bodyIsIntact, BlockingCall<T, E> call) throws E {
+    <T, E extends Exception> T repeat(Attempts attempts, BooleanSupplier bodyIsIntact, BlockingCall<T, E> call)
+            throws E {
         Attempts outer = Attempts.ofThread();
         Attempts.setOfThread(attempts);
         try {

@@ -50,12 +50,14 @@ public final class FakeHosts implements ProcessWatch {
     /** The service "inventory" with these members, and the default settings unless it uses weights. */
     public BalancedService service(
             Connectivity connectivity, boolean useWeights, Supplier<List<ServiceInstance>> members) {
+        Loadbalancer settings = new Loadbalancer(true, true, true, true, useWeights);
         return new BalancedService(
                 "inventory",
-                new Loadbalancer(true, true, true, true, useWeights),
+                settings,
                 connectivity,
                 members,
-                new Judge<>(() -> nanos, new SplittableRandom(1)::nextDouble));
+                new Judge<>(() -> nanos, new SplittableRandom(1)::nextDouble),
+                new Zones("inventory", settings, () -> null, Map::of, () -> nanos));
     }
 
     public void pass(Duration time) {

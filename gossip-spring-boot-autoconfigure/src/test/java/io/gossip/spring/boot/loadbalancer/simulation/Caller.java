@@ -4,9 +4,10 @@ import io.gossip.spring.boot.GossipProperties.Loadbalancer;
 import io.gossip.spring.boot.internal.Outcome;
 import io.gossip.spring.boot.internal.SelfReport;
 import io.gossip.spring.boot.loadbalancer.DefaultChain;
-import io.gossip.spring.boot.loadbalancer.internal.InstanceAddress;
 import io.gossip.spring.boot.loadbalancer.internal.BalancedService;
 import io.gossip.spring.boot.loadbalancer.internal.Hints;
+import io.gossip.spring.boot.loadbalancer.internal.InstanceAddress;
+import io.gossip.spring.boot.loadbalancer.internal.Zones;
 import io.gossip.spring.boot.loadbalancer.internal.choice.RankingLoadBalancer;
 import io.gossip.spring.boot.loadbalancer.internal.sickness.Judge;
 import java.net.URI;
@@ -14,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.ToDoubleFunction;
 import org.springframework.cloud.client.ServiceInstance;
 import org.springframework.cloud.client.loadbalancer.DefaultRequest;
 import org.springframework.cloud.client.loadbalancer.Request;
@@ -38,12 +40,15 @@ interface Caller {
         private final Request<?> request;
 
         Starter(Traffic traffic, String zone, SplittableRandom random) {
+            Loadbalancer settings = new Loadbalancer(
+                    true, true, true, true, traffic.weighted, List.of(), traffic.zoneOverload, Map.of());
             service = new BalancedService(
                     "inventory",
-                    new Loadbalancer(true, true, true, true, traffic.weighted),
+                    settings,
                     null,
                     traffic::members,
-                    new Judge<>(traffic::nanos, random::nextDouble));
+                    new Judge<>(traffic::nanos, random::nextDouble),
+                    new Zones("inventory", settings, () -> zone, () -> traffic.callersByZone, traffic::nanos));
             balancer = new RankingLoadBalancer(
                     service,
                     new AtomicInteger(random.nextInt(1000))::incrementAndGet,
@@ -99,10 +104,13 @@ interface Caller {
                 near = members.stream()
                         .filter(any -> any.getMetadata().get("zone").equals(zone))
                         .toList();
-                near = near.isEmpty() ? members : near;
-                double largest =
-                        near.stream().mapToDouble(RoundRobin::share).max().orElseThrow();
-                parts = near.stream().mapToDouble(any -> share(any) / largest).toArray();
+                boolean bounded = zone != null && traffic.zoneOverload != null;
+                near = near.isEmpty() || bounded ? members : near;
+                ToDoubleFunction<ServiceInstance> share = bounded ? this::boundedShare : RoundRobin::share;
+                double largest = near.stream().mapToDouble(share).max().orElseThrow();
+                parts = near.stream()
+                        .mapToDouble(any -> share.applyAsDouble(any) / largest)
+                        .toArray();
             }
             while (true) {
                 int place = ++turn % near.size();
@@ -117,6 +125,32 @@ interface Caller {
 
         @Override
         public void end(Object call, Outcome outcome) {}
+
+        /** The own zone gets what it can keep, and the others the rest, by what they lack of the average. */
+        private double boundedShare(ServiceInstance instance) {
+            String its = instance.getMetadata().get("zone");
+            double stays = Math.min(1, traffic.zoneOverload * capacity(zone) / calls(zone));
+            double lacking = members.stream()
+                    .map(any -> any.getMetadata().get("zone"))
+                    .distinct()
+                    .mapToDouble(any -> Math.max(0, capacity(any) - calls(any)))
+                    .sum();
+            double lacks = Math.max(0, capacity(its) - calls(its));
+            double part = its.equals(zone) ? stays : lacks > 0 ? (1 - stays) * lacks / lacking : 0;
+            return part * share(instance) / capacity(its);
+        }
+
+        private double capacity(String name) {
+            return members.stream()
+                            .filter(any -> any.getMetadata().get("zone").equals(name))
+                            .mapToDouble(RoundRobin::share)
+                            .sum()
+                    / members.stream().mapToDouble(RoundRobin::share).sum();
+        }
+
+        private double calls(String name) {
+            return (double) traffic.callersByZone.getOrDefault(name, 0) / traffic.callers.size();
+        }
 
         private static double share(ServiceInstance instance) {
             return (double) SelfReport.weightOf(instance) * SelfReport.warmthOf(instance);

@@ -55,6 +55,7 @@ final class RandomService {
         traffic = new Traffic(random.nextLong(), size);
         traffic.avoiding = avoiding;
         say("%d instances get %.3g calls a second for %.0f s.", size, rate, seconds);
+        planZones(new SplittableRandom(~seed));
         planCallers(callers, rate);
         planCalls();
         for (int i = oneOf(0, 1, 1, 1, 2, 2, 3); i > 0; i--) {
@@ -77,6 +78,14 @@ final class RandomService {
     @Override
     public String toString() {
         return String.join("\n", words);
+    }
+
+    /** Has its own source of chance, so that the bound changes nothing else about the service of a seed. */
+    private void planZones(SplittableRandom chance) {
+        if (zones > 1 && chance.nextBoolean()) {
+            traffic.zoneOverload = List.of(1.0, 1.25, 1.25, 2.0).get(chance.nextInt(4));
+            say("Zones share the load beyond %.2f times the average.", traffic.zoneOverload);
+        }
     }
 
     private void planCalls() {

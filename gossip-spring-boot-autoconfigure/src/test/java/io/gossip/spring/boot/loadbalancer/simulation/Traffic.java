@@ -2,7 +2,9 @@ package io.gossip.spring.boot.loadbalancer.simulation;
 
 import io.gossip.spring.boot.internal.Outcome;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.PriorityQueue;
 import java.util.SplittableRandom;
 import java.util.function.Consumer;
@@ -52,6 +54,12 @@ final class Traffic {
 
     /** The share of their calls that the callers make. */
     double load = 1;
+
+    /** The property {@code zone-overload}; null for the strict preference. */
+    Double zoneOverload;
+
+    /** How many callers each zone has. */
+    Map<String, Integer> callersByZone = Map.of();
 
     boolean idempotent = true;
     boolean reporting = true;
@@ -137,6 +145,10 @@ final class Traffic {
     Traffic caller(int zone, double rate) {
         publish();
         String name = zone == NO_ZONE ? null : "zone" + zone;
+        if (name != null) {
+            callersByZone = new HashMap<>(callersByZone);
+            callersByZone.merge(name, 1, Integer::sum);
+        }
         Caller caller = avoiding
                 ? new Caller.Starter(this, name, random.split())
                 : new Caller.RoundRobin(this, name, random.split());

@@ -1,8 +1,8 @@
 package io.gossip.spring.boot.loadbalancer.internal.choice;
 
-import io.gossip.spring.boot.loadbalancer.internal.InstanceAddress;
 import io.gossip.spring.boot.loadbalancer.internal.AvoidanceLog;
 import io.gossip.spring.boot.loadbalancer.internal.BalancedService;
+import io.gossip.spring.boot.loadbalancer.internal.InstanceAddress;
 import io.gossip.spring.boot.loadbalancer.internal.sickness.Judge;
 import io.gossip.spring.boot.loadbalancer.internal.sickness.Trouble;
 import java.util.ArrayList;

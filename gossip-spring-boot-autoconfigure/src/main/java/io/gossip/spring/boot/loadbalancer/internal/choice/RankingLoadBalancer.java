@@ -2,16 +2,20 @@ package io.gossip.spring.boot.loadbalancer.internal.choice;
 
 import static java.util.function.Predicate.not;
 
+import io.gossip.discovery.internal.Rendezvous;
 import io.gossip.runtime.Printable;
 import io.gossip.spring.boot.internal.NonBlockingThreads;
 import io.gossip.spring.boot.internal.SelfReport;
-import io.gossip.spring.boot.loadbalancer.internal.InstanceAddress;
 import io.gossip.spring.boot.loadbalancer.internal.Attempts;
 import io.gossip.spring.boot.loadbalancer.internal.BalancedService;
 import io.gossip.spring.boot.loadbalancer.internal.ConnectionTests.Result;
 import io.gossip.spring.boot.loadbalancer.internal.Connectivity;
 import io.gossip.spring.boot.loadbalancer.internal.Hints;
+import io.gossip.spring.boot.loadbalancer.internal.InstanceAddress;
+import io.gossip.spring.boot.loadbalancer.internal.Keys;
+import io.gossip.spring.boot.loadbalancer.internal.ListCache;
 import io.gossip.spring.boot.loadbalancer.internal.Ranking;
+import io.gossip.spring.boot.loadbalancer.internal.ZoneShares;
 import io.gossip.spring.boot.loadbalancer.internal.sickness.Trouble;
 import java.util.HashSet;
 import java.util.List;
@@ -46,6 +50,10 @@ import reactor.core.publisher.Mono;
  *   <li>the call might not be repeatable, the instance is not known to accept connections, and a test shows that it
  *       refuses them while another instance does not. No client has seen the call by then, so nothing was sent.
  * </ol>
+ *
+ * <p>If the load of zones is bounded, the zones take {@linkplain ZoneTurns turns} first. A call with a key takes no turn,
+ * but goes to the {@linkplain Keys owner} of the key. The second rule does not apply to it, because each caller has its
+ * own opinion of who is unwell.
  */
 @SuppressWarnings("rawtypes") // as Spring Cloud declares Request
 public final class RankingLoadBalancer implements ReactorServiceInstanceLoadBalancer {
@@ -65,6 +73,8 @@ public final class RankingLoadBalancer implements ReactorServiceInstanceLoadBala
     private final @Nullable Connectivity connectivity;
     private final Supplier<Turns> turns;
     private final Supplier<Moves> moves;
+    private final Supplier<ZoneTurns> zoneTurns;
+    private final ListCache<Rendezvous<ServiceInstance>> owners = new ListCache<>(Keys::owners);
 
     /**
      * @param counter returns the number of the next turn
@@ -82,6 +92,10 @@ public final class RankingLoadBalancer implements ReactorServiceInstanceLoadBala
         this.connectivity = connectivity;
         this.turns = SingletonSupplier.of(() -> turns(counter));
         this.moves = SingletonSupplier.of(() -> new Moves(service, turns(new AtomicInteger()::getAndIncrement)));
+        this.zoneTurns = SingletonSupplier.of(() -> new ZoneTurns(
+                service.zones(),
+                () -> turns(new AtomicInteger(counter.getAsInt())::getAndIncrement),
+                counter.getAsInt()));
         service.startMovingCalls();
     }
 
@@ -108,17 +122,24 @@ public final class RankingLoadBalancer implements ReactorServiceInstanceLoadBala
         Set<InstanceAddress> tried = attempts == null ? Set.of() : attempts.tried();
         Ranking ranking = ranking(request, tried);
         boolean hasSession = offered.size() == 1 && suppliers.isSticky();
+        String key = service.keyOf(request);
+        if (key != null && !hasSession) {
+            return owner(key, offered, request, ranking).flatMap(owner -> respond(owner, request, attempts));
+        }
         Predicate<ServiceInstance> usable =
                 any -> !ranking.overrules(any, offered) && (hasSession || !service.isDrained(any));
-        ServiceInstance turn = turns.get().next(offered, usable);
+        ZoneShares shares = service.zones().isBounded() ? zoneTurns.get().sharesAmong(offered) : null;
+        ServiceInstance turn = shares == null
+                ? turns.get().next(offered, usable)
+                : zoneTurns.get().next(shares, usable);
         if (turn == null) {
             return suppliers
                     .best(offered, request, ranking)
-                    .flatMap(best -> respond(moves.get().next(best), request, attempts));
+                    .flatMap(best -> respond(oneOf(best, request), request, attempts));
         }
         InstanceAddress address = InstanceAddress.of(turn);
         if (tried.isEmpty() && !hasSession) {
-            service.judge().offered(address, pool(turn, offered));
+            service.judge().offered(address, pool(turn, offered), shares != null && shares.isRemote(turn));
         }
         // The errors of a session's instance may be those of other users.
         Trouble trouble = hasSession && !SelfReport.isUnhealthy(turn)
@@ -129,13 +150,39 @@ public final class RankingLoadBalancer implements ReactorServiceInstanceLoadBala
             return respond(turn, request, attempts);
         }
         List<ServiceInstance> near = offered.stream().filter(usable).toList();
+        if (shares != null && shares.zones().size() > 1) {
+            // The zone may be at its bound already. Equal parts for all instances raise each by as much as the average.
+            List<ServiceInstance> inZone =
+                    near.stream().filter(not(shares::isRemote)).toList();
+            List<ServiceInstance> far = near.stream().filter(shares::isRemote).toList();
+            return respond(moves.get().from(turn, trouble, inZone, far), request, attempts);
+        }
         return (moves.get().leave(near) ? beyond(offered, request, tried) : Mono.just(List.<ServiceInstance>of()))
                 .flatMap(far -> respond(moves.get().from(turn, trouble, near, far), request, attempts));
     }
 
+    /** The owner of a key, or its first substitute that the call can go to. */
+    private Mono<ServiceInstance> owner(String key, List<ServiceInstance> offered, Request request, Ranking ranking) {
+        ServiceInstance owner = owners.of(offered).owner(key, any -> !ranking.rulesOut(any));
+        return owner != null
+                ? Mono.just(owner)
+                : suppliers.best(offered, request, ranking).map(best -> oneOf(best, request));
+    }
+
+    /** Chooses among the instances that are left for a call, of which there is at least one. */
+    private ServiceInstance oneOf(List<ServiceInstance> left, Request request) {
+        String key = service.keyOf(request);
+        return key == null
+                ? moves.get().next(left)
+                : Objects.requireNonNull(Keys.owners(left).owner(key));
+    }
+
     /** Instances that a hint or a filter selects may get other kinds of calls than the rest. */
     private static int pool(ServiceInstance turn, List<ServiceInstance> offered) {
-        return 31 * (31 * Hints.of(turn).hashCode() + InstanceAddress.of(offered.get(0)).hashCode()) + offered.size();
+        return 31
+                        * (31 * Hints.of(turn).hashCode()
+                                + InstanceAddress.of(offered.get(0)).hashCode())
+                + offered.size();
     }
 
     private static boolean isIdempotent(Request request) {
@@ -146,7 +193,8 @@ public final class RankingLoadBalancer implements ReactorServiceInstanceLoadBala
     }
 
     /** The usable instances that the suppliers would offer without those that they prefer. */
-    private Mono<List<ServiceInstance>> beyond(List<ServiceInstance> offered, Request request, Set<InstanceAddress> tried) {
+    private Mono<List<ServiceInstance>> beyond(
+            List<ServiceInstance> offered, Request request, Set<InstanceAddress> tried) {
         Set<InstanceAddress> hidden = new HashSet<>(tried);
         offered.forEach(instance -> hidden.add(InstanceAddress.of(instance)));
         Ranking ranking = service.alive().after(hidden).barring(instance -> hints.bars(instance, request));
@@ -158,7 +206,9 @@ public final class RankingLoadBalancer implements ReactorServiceInstanceLoadBala
     }
 
     private Ranking ranking(Request request, Set<InstanceAddress> tried) {
-        return service.ranking().after(tried).barring(instance -> hints.bars(instance, request));
+        return (service.keyOf(request) == null ? service.ranking() : service.alive())
+                .after(tried)
+                .barring(instance -> hints.bars(instance, request));
     }
 
     private Mono<Response<ServiceInstance>> respond(
@@ -179,6 +229,7 @@ public final class RankingLoadBalancer implements ReactorServiceInstanceLoadBala
                     Mono.defer(() -> untried(request, attempts.tried()).hasElement()));
         }
         suppliers.selected(instance);
+        service.zones().called(instance);
         return new DefaultResponse(instance);
     }
 
@@ -210,7 +261,8 @@ public final class RankingLoadBalancer implements ReactorServiceInstanceLoadBala
                 .defaultIfEmpty(instance);
     }
 
-    private Mono<ServiceInstance> firstNotRefusing(ServiceInstance instance, Request request, Set<InstanceAddress> tried) {
+    private Mono<ServiceInstance> firstNotRefusing(
+            ServiceInstance instance, Request request, Set<InstanceAddress> tried) {
         return Attempts.await(Objects.requireNonNull(connectivity).test(instance))
                 .flatMap(result -> {
                     if (result != Result.REFUSED) {
@@ -231,6 +283,6 @@ public final class RankingLoadBalancer implements ReactorServiceInstanceLoadBala
                 .flatMap(offered -> suppliers.best(offered, request, ranking))
                 .map(best -> best.stream().filter(not(ranking::hasTried)).toList())
                 .filter(not(List::isEmpty))
-                .map(untried -> moves.get().next(untried));
+                .map(untried -> oneOf(untried, request));
     }
 }

@@ -68,6 +68,10 @@ final class Turns {
         return next != null ? next : instances.get(ThreadLocalRandom.current().nextInt(instances.size()));
     }
 
+    double shareOf(ServiceInstance instance) {
+        return share.applyAsDouble(instance);
+    }
+
     double weightOf(List<ServiceInstance> instances) {
         return weights ? instances.stream().mapToDouble(SelfReport::weightOf).sum() : instances.size();
     }

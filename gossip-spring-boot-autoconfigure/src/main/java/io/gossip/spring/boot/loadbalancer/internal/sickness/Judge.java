@@ -78,11 +78,15 @@ public final class Judge<K> {
         return judging ? peers.order : 0;
     }
 
-    /** Notes which kind of calls an instance gets. It is compared only with those that have recently had the same. */
-    public void offered(K key, int kind) {
+    /**
+     * Notes which kind of calls an instance gets. It is compared only with those that have recently had the same.
+     *
+     * @param remote whether it is outside the caller's zone, which explains late calls and tells nothing of that zone
+     */
+    public void offered(K key, int kind, boolean remote) {
         CalledInstance instance = peers.of(key, nanoTime.getAsLong());
         instance.gets(1 + Math.floorMod(kind, 255));
-        instance.remote = false;
+        instance.remote = remote;
     }
 
     /** Why a call should not go to the instance whose turn it is; null if it should, perhaps as a trial. */

@@ -1,0 +1,98 @@
+package io.gossip.spring.boot.grpc;
+
+import io.gossip.discovery.internal.Rendezvous;
+import io.gossip.spring.boot.loadbalancer.internal.Callers;
+import io.gossip.spring.boot.loadbalancer.internal.Keys;
+import io.gossip.spring.boot.loadbalancer.internal.ZoneShares;
+import io.grpc.Attributes;
+import io.grpc.ConnectivityState;
+import io.grpc.EquivalentAddressGroup;
+import io.grpc.Metadata;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.springframework.cloud.client.ServiceInstance;
+
+/**
+ * Where the calls of a gRPC channel go. The name resolver hands this to the {@link RoutingPolicy} whenever it differs
+ * from the last one.
+ *
+ * @param channel the choice that these routes come from
+ * @param addresses those of all instances
+ * @param owners the instances that may own keys, including those that this caller finds sick
+ * @param suspected those among them that the cluster suspects, which their equality ignores
+ * @param inTurn the instances for calls without a key
+ * @param callers null if calls without a key ignore zones
+ */
+record ChannelRoutes(
+        ChannelInstances channel,
+        Map<ServiceInstance, EquivalentAddressGroup> addresses,
+        List<ServiceInstance> owners,
+        List<ServiceInstance> suspected,
+        List<ServiceInstance> inTurn,
+        @Nullable Callers callers) {
+
+    static final Attributes.Key<ChannelRoutes> KEY = Attributes.Key.create(ChannelRoutes.class.getName());
+
+    EquivalentAddressGroup addressOf(ServiceInstance instance) {
+        return Objects.requireNonNull(addresses.get(instance));
+    }
+
+    /**
+     * Prepares the choice of an instance for each call, by its metadata. A key waits while its owner is being connected,
+     * or the first calls would all go to the instance that answers first. Other calls take the connections that are ready.
+     *
+     * @param states tells the state of the connection to an instance at this moment
+     */
+    Function<Metadata, ServiceInstance> choice(Function<ServiceInstance, ConnectivityState> states) {
+        Supplier<ServiceInstance> turns = turns(connected(states));
+        List<ServiceInstance> reachable = owners.stream()
+                .filter(any -> states.apply(any) != ConnectivityState.TRANSIENT_FAILURE)
+                .toList();
+        Rendezvous<ServiceInstance> byKey = Keys.owners(reachable);
+        return metadata -> {
+            String key = channel.keyOf(metadata);
+            ServiceInstance owner = key == null ? null : byKey.owner(key);
+            return owner != null ? owner : turns.get();
+        };
+    }
+
+    /** Those that are ready, or else those that may soon be, or else all, so that a call learns why it fails. */
+    private List<ServiceInstance> connected(Function<ServiceInstance, ConnectivityState> states) {
+        return Stream.of(ConnectivityState.READY, ConnectivityState.CONNECTING, ConnectivityState.IDLE)
+                .map(state -> inTurn.stream()
+                        .filter(any -> states.apply(any) == state)
+                        .toList())
+                .filter(some -> !some.isEmpty())
+                .findFirst()
+                .orElse(inTurn);
+    }
+
+    private Supplier<ServiceInstance> turns(List<ServiceInstance> instances) {
+        if (callers == null) {
+            return roundRobin(instances);
+        }
+        ZoneShares shares = channel.zones().shares(instances, any -> 1);
+        List<Supplier<ServiceInstance>> byPlace = shares.zones().stream()
+                .map(zone -> roundRobin(zone.instances()))
+                .toList();
+        AtomicLong calls = counter();
+        return () -> byPlace.get(shares.placeFor(calls.getAndIncrement())).get();
+    }
+
+    private static Supplier<ServiceInstance> roundRobin(List<ServiceInstance> instances) {
+        AtomicLong calls = counter();
+        return () -> instances.get(Math.floorMod(calls.getAndIncrement(), instances.size()));
+    }
+
+    /** Begins anywhere, so that frequent changes favour no instance. */
+    private static AtomicLong counter() {
+        return new AtomicLong(ThreadLocalRandom.current().nextInt());
+    }
+}

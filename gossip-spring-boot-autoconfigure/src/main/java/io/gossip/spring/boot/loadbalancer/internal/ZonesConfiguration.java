@@ -1,0 +1,33 @@
+package io.gossip.spring.boot.loadbalancer.internal;
+
+import io.gossip.GossipNode;
+import io.gossip.spring.boot.GossipProperties;
+import io.micrometer.core.instrument.FunctionCounter;
+import io.micrometer.core.instrument.binder.MeterBinder;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+
+/** The beans about zones that the load balancer and gRPC share. An application may have either without the other. */
+@Configuration(proxyBeanMethods = false)
+public final class ZonesConfiguration {
+
+    @Bean
+    ZonesByService gossipZonesByService(GossipProperties properties, GossipNode node) {
+        return new ZonesByService(properties.loadbalancer(), new FellowInstances(node.catalog(), node.serf()::self));
+    }
+
+    @Configuration(proxyBeanMethods = false)
+    @ConditionalOnClass(MeterBinder.class)
+    static class CrossZoneMeter {
+
+        @Bean
+        MeterBinder gossipCrossZoneMeter(ZonesByService all) {
+            return registry -> all.forEach(
+                    zones -> FunctionCounter.builder("gossip.loadbalancer.crosszone", zones, Zones::crossZoneCalls)
+                            .description("Calls that were sent to an instance in another zone")
+                            .tags("target", zones.service())
+                            .register(registry));
+        }
+    }
+}
