@@ -35,14 +35,9 @@ final class KeyHash {
         return mix(hash);
     }
 
-    /** The number that an instance draws for a key, from the hashes of both. Not negative. */
-    static long draw(long key, long instance) {
-        return mix(key + instance) >>> (Long.SIZE - DRAW_BITS);
-    }
-
-    /** A draw as a number between 0 and 1, both excluded. */
-    static double fraction(long draw) {
-        return ((double) draw + 0.5) / (double) (1L << DRAW_BITS);
+    /** The number that an instance draws for a key, from the hashes of both. It is between 0 and 1, both excluded. */
+    static double draw(long key, long instance) {
+        return ((double) (mix(key + instance) >>> (Long.SIZE - DRAW_BITS)) + 0.5) / (double) (1L << DRAW_BITS);
     }
 
     private static long add(long hash, int octet) {

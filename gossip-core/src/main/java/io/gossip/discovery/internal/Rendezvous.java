@@ -103,33 +103,43 @@ public final class Rendezvous<T> {
     public @Nullable T owner(String key, Predicate<? super T> usable) {
         long hash = KeyHash.of(key);
         int best = -1;
-        long bestDraw = 0;
-        double bestWeight = 0;
+        double bestDraw = 0;
+        double limit = Double.POSITIVE_INFINITY;
         for (int i = 0; i < hashes.length; i++) {
-            long draw = KeyHash.draw(hash, hashes[i]);
-            if ((best < 0 || beats(draw, weights[i], bestDraw, bestWeight)) && usable.test(instances.get(i))) {
+            double draw = KeyHash.draw(hash, hashes[i]);
+            // Since -ln(x) > 1 - x, one multiplication rules out nearly all instances.
+            boolean hopeless = 1 - draw > limit * weights[i];
+            if (!hopeless
+                    && (best < 0 || beats(draw, weights[i], bestDraw, weights[best]))
+                    && usable.test(instances.get(i))) {
                 best = i;
                 bestDraw = draw;
-                bestWeight = weights[i];
+                limit = costAtMost(draw) / weights[i];
             }
         }
         return best < 0 ? null : instances.get(best);
     }
 
     /**
-     * The lower {@code -ln(draw) / weight} wins. Logarithms are slow, and rarely needed: {@code -ln(x)} lies between {@code 1 - x} and
-     * {@code (1 - x) / x}. Only {@link StrictMath} gives the same result on every machine.
+     * The lower {@code -ln(draw) / weight} wins. Logarithms are slow, so their bounds decide if they can. Only {@link StrictMath} gives
+     * the same result on every machine.
      */
-    private static boolean beats(long draw, double weight, long otherDraw, double otherWeight) {
+    private static boolean beats(double draw, double weight, double otherDraw, double otherWeight) {
         if (weight == otherWeight) {
             return draw > otherDraw;
         }
-        double own = KeyHash.fraction(draw);
-        double other = KeyHash.fraction(otherDraw);
-        double ownAtLeast = (1 - own) * otherWeight;
-        double otherAtLeast = (1 - other) * weight;
-        return ownAtLeast * other < otherAtLeast
-                && (ownAtLeast < otherAtLeast * own
-                        || StrictMath.log(own) * otherWeight > StrictMath.log(other) * weight);
+        return costAtLeast(draw) * otherWeight < costAtMost(otherDraw) * weight
+                && (costAtMost(draw) * otherWeight < costAtLeast(otherDraw) * weight
+                        || StrictMath.log(draw) * otherWeight > StrictMath.log(otherDraw) * weight);
+    }
+
+    /** A lower bound of {@code -ln(draw)}. */
+    private static double costAtLeast(double draw) {
+        return 2 * (1 - draw) / (1 + draw);
+    }
+
+    /** An upper bound of {@code -ln(draw)}. */
+    private static double costAtMost(double draw) {
+        return (1 - draw) / Math.sqrt(draw);
     }
 }

@@ -99,9 +99,8 @@ class RendezvousTest {
             for (int i = 0; i < 100; i++) {
                 String key = seed + "/" + i;
                 List<Candidate> order = all.stream()
-                        .sorted(Comparator.comparingDouble(any ->
-                                -Math.log(KeyHash.fraction(KeyHash.draw(KeyHash.of(key), KeyHash.of(any.id()))))
-                                        / any.weight()))
+                        .sorted(Comparator.comparingDouble(
+                                any -> -Math.log(KeyHash.draw(KeyHash.of(key), KeyHash.of(any.id()))) / any.weight()))
                         .toList();
 
                 assertThat(choice.owner(key)).isSameAs(order.get(0));
