@@ -146,7 +146,8 @@ class RoutingTest {
 
             assertThat(KEYS.stream().map(this::choose)).containsOnly(1, 2).isEqualTo(owners());
             assertThat(KEYS.stream().map(key -> request(key, headers -> headers.set("X-SC-LB-Hint", "new"), Map.of())))
-                    .allSatisfy(call -> assertThat(List.of(port(call), port(call))).containsOnly(port(call)))
+                    .allSatisfy(
+                            call -> assertThat(List.of(port(call), port(call))).containsOnly(port(call)))
                     .extracting(this::port)
                     .containsOnly(3, 4);
         });

@@ -19,6 +19,8 @@ import org.springframework.cloud.client.ServiceInstance;
 /** The ports, processes and clock that a {@link Connectivity} sees. Ports refuse connections unless told otherwise. */
 public final class FakeHosts implements ProcessWatch {
 
+    public static final String KEY_HEADER = "X-Key";
+
     public final Set<Integer> accepting = new HashSet<>();
     public final Set<Integer> silent = new HashSet<>();
     public final List<Integer> tested = new ArrayList<>();
@@ -47,10 +49,11 @@ public final class FakeHosts implements ProcessWatch {
         return new Connectivity(avoids, this, this::test, () -> nanos);
     }
 
-    /** The service "inventory" with these members, and the default settings unless it uses weights. */
+    /** The service "inventory" with these members, a header for keys, and otherwise the default settings unless it uses weights. */
     public BalancedService service(
             Connectivity connectivity, boolean useWeights, Supplier<List<ServiceInstance>> members) {
-        Loadbalancer settings = new Loadbalancer(true, true, true, true, useWeights);
+        Loadbalancer settings =
+                new Loadbalancer(true, true, true, true, useWeights, List.of(), null, Map.of("inventory", KEY_HEADER));
         return new BalancedService(
                 "inventory",
                 settings,

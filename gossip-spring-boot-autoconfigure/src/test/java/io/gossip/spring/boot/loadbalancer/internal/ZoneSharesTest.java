@@ -62,8 +62,9 @@ class ZoneSharesTest {
     void theNamesOfZonesIgnoreCase() {
         List<ServiceInstance> instances = List.of(in("EU", 1), in("eu", 2), in("us", 3), in("us", 4));
 
-        assertThat(divide(instances, new Callers("eU", Map.of("Eu", 1, "eu", 1, "US", 2)), 1))
-                .containsOnlyKeys("EU");
+        assertThat(divide(instances, new Callers("eU", Map.of("Eu", 1, "eu", 2, "US", 1)), 1)
+                        .get("EU"))
+                .isCloseTo(2.0 / 3, within(ERROR));
     }
 
     @Test
