@@ -33,5 +33,11 @@
             <artifactId>spring-boot-health</artifactId>
             <scope>test</scope>
         </dependency>
+        <!-- The meter of the calls that leave their zone. -->
+        <dependency>
+            <groupId>io.micrometer</groupId>
+            <artifactId>micrometer-core</artifactId>
+            <scope>test</scope>
+        </dependency>
     </dependencies>
 </project>

@@ -5,6 +5,7 @@ gossip:
   bind-port: 0
   # So that only the idle connections tell callers of a killed instance.
   loadbalancer.avoid-suspected: false
+  loadbalancer.key-headers.plain: X-Key
 logging.level:
   root: error
   # The gateways would log every call that a test makes fail.
@@ -34,12 +35,20 @@ spring:
           - { id: sticky, uri: "lb://sticky", predicates: [ Path=/sticky/** ] }
           - { id: missing, uri: "lb://missing", predicates: [ Path=/missing/** ] }
           - { id: ws, uri: "lb:ws://plain", predicates: [ Path=/ws/** ] }
+          - id: by-path
+            uri: lb://plain
+            predicates: [ "Path=/by-path/{library}/orders/{id}" ]
+            filters: [ "SetRequestHeader=X-Key, {id}" ]
       webmvc:
         trusted-proxies: 127\.0\.0\.1
         forwarded-request-headers-filter.enabled: false
         routes:
           - { id: plain, uri: "lb://plain", predicates: [ Path=/plain/** ] }
           - { id: sticky, uri: "lb://sticky", predicates: [ Path=/sticky/** ] }
+          - id: by-path
+            uri: lb://plain
+            predicates: [ "Path=/by-path/{library}/orders/{id}" ]
+            filters: [ "SetRequestHeader=X-Key, {id}" ]
 ---
 spring:
   config.activate.on-profile: retry

@@ -1,10 +1,11 @@
 package io.gossip.applications.clients;
 
 import java.util.concurrent.atomic.AtomicInteger;
+import org.springframework.http.HttpHeaders;
 import org.springframework.http.HttpMethod;
 
-/** One call of an application. Servers recognize its attempts by the number in the path. */
-record Call(HttpMethod method, Body body, int number) {
+/** One call of an application. Servers recognize its attempts by the number in the path. Its key may be null. */
+record Call(HttpMethod method, Body body, int number, String key) {
 
     static final String PATH = "/orders/{number}";
 
@@ -13,10 +14,23 @@ record Call(HttpMethod method, Body body, int number) {
 
     static final String TOKEN = "token";
 
+    /** As in {@code application.yml}. */
+    static final String KEY_HEADER = "X-Key";
+
     private static final AtomicInteger NUMBERS = new AtomicInteger();
 
     Call(HttpMethod method, Body body) {
-        this(method, body, NUMBERS.incrementAndGet());
+        this(method, body, NUMBERS.incrementAndGet(), null);
+    }
+
+    static Call withKey(String key) {
+        return new Call(HttpMethod.GET, Body.NONE, NUMBERS.incrementAndGet(), key);
+    }
+
+    void addKey(HttpHeaders headers) {
+        if (key != null) {
+            headers.set(KEY_HEADER, key);
+        }
     }
 
     /** Whether this is the first line of an attempt of this call. */

@@ -25,12 +25,17 @@ final class Caller implements AutoCloseable {
     private final ConfigurableApplicationContext context;
     private final Map<List<Object>, Sender> senders = new HashMap<>();
 
-    Caller(boolean reactive, Retry retry, String seed) {
+    Caller(boolean reactive, Retry retry, String seed, String... further) {
         context = new SpringApplicationBuilder(
                         reactive ? ReactiveCaller.class : ServletCaller.class, ChosenPorts.class, OwnAnswers.class)
                 .web(reactive ? WebApplicationType.REACTIVE : WebApplicationType.SERVLET)
                 .profiles(retry == Retry.SPRING_RETRY ? "retry" : "no-retry")
-                .run("--gossip.seeds=" + seed, "--spring.cloud.gateway.server.webflux.enabled=" + reactive);
+                .run(Stream.concat(
+                                Stream.of(
+                                        "--gossip.seeds=" + seed,
+                                        "--spring.cloud.gateway.server.webflux.enabled=" + reactive),
+                                Stream.of(further))
+                        .toArray(String[]::new));
     }
 
     /** The same one each time, so that it keeps its connections. */
@@ -61,6 +66,12 @@ final class Caller implements AutoCloseable {
         soon().untilAsserted(() -> assertThat(discovery.getInstances(Service.PLAIN.id()))
                 .extracting(ServiceInstance::getPort)
                 .containsExactlyInAnyOrder(ports));
+    }
+
+    /** Waits until this application knows so many instances of its own service. */
+    void awaitCallers(int count) {
+        DiscoveryClient discovery = context.getBean(DiscoveryClient.class);
+        soon().until(() -> discovery.getInstances("caller").size() == count);
     }
 
     /** Waits until the load balancer leaves out this server, which it only does after it was refused there. */

@@ -1,5 +1,6 @@
 package io.gossip.applications.clients;
 
+import io.gossip.KeyOwners;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -49,6 +50,11 @@ final class Cluster implements AutoCloseable {
     void offerSecond(Server server, Caller caller) {
         second.offer(server);
         caller.awaitInstances(healthy.port(), server.port());
+    }
+
+    /** The owners as the second member sees them, which knows at once what it offers. */
+    KeyOwners ownersAtSecond(Service service) {
+        return second.owners(service);
     }
 
     @Override

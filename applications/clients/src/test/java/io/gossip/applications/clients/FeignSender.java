@@ -21,6 +21,7 @@ import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.PutMapping;
 import org.springframework.web.bind.annotation.RequestBody;
+import org.springframework.web.bind.annotation.RequestHeader;
 import org.springframework.web.bind.annotation.RequestPart;
 
 /** Calls with Feign, whose load balancing client is put together as Spring Cloud does it for its own libraries. */
@@ -29,7 +30,7 @@ final class FeignSender implements Sender {
     interface Orders {
 
         @GetMapping(Call.PATH)
-        String get(@PathVariable int number);
+        String get(@PathVariable int number, @RequestHeader(name = Call.KEY_HEADER, required = false) String key);
 
         @PutMapping(Call.PATH)
         String put(@PathVariable int number);
@@ -75,7 +76,7 @@ final class FeignSender implements Sender {
     public String send(Call call) {
         int number = call.number();
         if (call.method().equals(HttpMethod.GET)) {
-            return orders.get(number);
+            return orders.get(number, call.key());
         }
         boolean put = call.method().equals(HttpMethod.PUT);
         Map<String, ?> form = Body.form().toSingleValueMap();

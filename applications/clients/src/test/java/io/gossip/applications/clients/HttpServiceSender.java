@@ -10,6 +10,7 @@ import org.springframework.http.HttpMethod;
 import org.springframework.util.MultiValueMap;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.RequestBody;
+import org.springframework.web.bind.annotation.RequestHeader;
 import org.springframework.web.service.annotation.HttpExchange;
 import org.springframework.web.service.registry.HttpServiceProxyRegistry;
 import reactor.core.publisher.Flux;
@@ -22,7 +23,10 @@ final class HttpServiceSender implements Sender {
     interface Orders {
 
         @HttpExchange
-        String none(HttpMethod method, @PathVariable int number);
+        String none(
+                HttpMethod method,
+                @PathVariable int number,
+                @RequestHeader(name = Call.KEY_HEADER, required = false) String key);
 
         @HttpExchange
         String bytes(HttpMethod method, @PathVariable int number, @RequestBody byte[] body);
@@ -52,7 +56,7 @@ final class HttpServiceSender implements Sender {
     @Override
     public String send(Call call) {
         return switch (call.body()) {
-            case NONE -> orders.none(call.method(), call.number());
+            case NONE -> orders.none(call.method(), call.number(), call.key());
             case BYTES -> orders.bytes(call.method(), call.number(), Body.bytes());
             case STREAM -> orders.stream(call.method(), call.number(), Body.stream());
             case FORM -> orders.form(call.method(), call.number(), Body.form());

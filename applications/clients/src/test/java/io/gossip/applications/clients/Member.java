@@ -2,6 +2,7 @@ package io.gossip.applications.clients;
 
 import io.gossip.Gossip;
 import io.gossip.GossipNode;
+import io.gossip.KeyOwners;
 import io.gossip.discovery.ServiceRegistration;
 import io.gossip.discovery.ServiceTags;
 import java.time.Duration;
@@ -30,9 +31,17 @@ final class Member implements AutoCloseable {
         return "127.0.0.1:" + node.localAddress().getPort();
     }
 
+    KeyOwners owners(Service service) {
+        return node.keyOwners(service.id());
+    }
+
     void offer(Server server) {
+        offer(server, Map.of());
+    }
+
+    void offer(Server server, Map<String, String> metadata) {
         List<ServiceRegistration> services = Stream.of(Service.values())
-                .map(service -> new ServiceRegistration(service.id(), server.port(), false, null, Map.of()))
+                .map(service -> new ServiceRegistration(service.id(), server.port(), false, null, metadata))
                 .toList();
         node.serf().setTags(ServiceTags.toTags(services, Map.of())).join();
     }

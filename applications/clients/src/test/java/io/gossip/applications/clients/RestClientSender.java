@@ -29,7 +29,8 @@ record RestClientSender(RestClient client) implements Sender {
 
     @Override
     public String send(Call call) {
-        RestClient.RequestBodySpec request = client.method(call.method()).uri(Call.PATH, call.number());
+        RestClient.RequestBodySpec request =
+                client.method(call.method()).uri(Call.PATH, call.number()).headers(call::addKey);
         if (call.body() != Body.NONE) {
             request.contentType(call.body().type()).body(call.body().content());
         }

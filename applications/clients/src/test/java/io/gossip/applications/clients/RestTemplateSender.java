@@ -22,7 +22,8 @@ final class RestTemplateSender implements Sender {
 
     @Override
     public String send(Call call) {
-        RequestEntity.BodyBuilder request = RequestEntity.method(call.method(), url, call.number());
+        RequestEntity.BodyBuilder request =
+                RequestEntity.method(call.method(), url, call.number()).headers(call::addKey);
         RequestEntity<?> entity = call.body() == Body.NONE
                 ? request.build()
                 : request.contentType(call.body().type()).body(call.body().content());

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Map;
 
 /** An instance in a process of its own, which can be killed. */
 final class Victim implements AutoCloseable {
@@ -18,9 +19,14 @@ final class Victim implements AutoCloseable {
 
     /** Starts the process and waits until it offers its instance. */
     Victim(String seed) throws IOException {
+        this(seed, NAME, "any");
+    }
+
+    Victim(String seed, String member, String zone) throws IOException {
         String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
         String classPath = System.getProperty("java.class.path");
-        process = new ProcessBuilder(java, "-XX:TieredStopAtLevel=1", "-cp", classPath, Victim.class.getName(), seed)
+        process = new ProcessBuilder(
+                        java, "-XX:TieredStopAtLevel=1", "-cp", classPath, Victim.class.getName(), seed, member, zone)
                 .redirectErrorStream(true)
                 .start();
         port = process.inputReader(UTF_8)
@@ -45,14 +51,14 @@ final class Victim implements AutoCloseable {
         kill();
     }
 
-    public static void main(String[] seeds) throws IOException {
+    public static void main(String[] seedMemberAndZone) throws IOException {
         try (Server server = new Server(NAME);
-                Member member = new Member(NAME, seeds)) {
+                Member member = new Member(seedMemberAndZone[1], seedMemberAndZone[0])) {
             server.behave(exchange -> {
                 Thread.sleep(ANSWER_MILLIS);
                 exchange.answer();
             });
-            member.offer(server);
+            member.offer(server, Map.of("zone", seedMemberAndZone[2]));
             System.out.println(server.port());
             // Ends with the test's process at the latest.
             System.in.readAllBytes();

@@ -19,7 +19,8 @@ final class WebClientSender implements Sender {
 
     @Override
     public String send(Call call) {
-        WebClient.RequestBodySpec request = client.method(call.method()).uri(Call.PATH, call.number());
+        WebClient.RequestBodySpec request =
+                client.method(call.method()).uri(Call.PATH, call.number()).headers(call::addKey);
         Body body = call.body();
         WebClient.RequestHeadersSpec<?> complete = switch (body) {
             case NONE -> request;

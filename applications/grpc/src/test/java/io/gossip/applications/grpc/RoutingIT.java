@@ -1,0 +1,285 @@
+package io.gossip.applications.grpc;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.awaitility.Awaitility.await;
+
+import io.gossip.Gossip;
+import io.gossip.GossipNode;
+import io.gossip.KeyOwners;
+import io.grpc.Channel;
+import io.grpc.ClientInterceptors;
+import io.grpc.Grpc;
+import io.grpc.InsecureChannelCredentials;
+import io.grpc.ManagedChannel;
+import io.grpc.Metadata;
+import io.grpc.Server;
+import io.grpc.ServerCall;
+import io.grpc.ServerCallHandler;
+import io.grpc.ServerInterceptor;
+import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
+import io.grpc.netty.NettyServerBuilder;
+import io.grpc.stub.MetadataUtils;
+import io.micrometer.core.instrument.binder.MeterBinder;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.awaitility.core.ConditionFactory;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.springframework.boot.WebApplicationType;
+import org.springframework.boot.builder.SpringApplicationBuilder;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.grpc.client.GrpcChannelFactory;
+import org.springframework.mock.env.MockEnvironment;
+
+/** A caller in the zone "a" with keys and a bound of 1.5. The first letter of an instance is its zone. */
+class RoutingIT {
+
+    private static final Metadata.Key<String> CUSTOMER = Metadata.Key.of("customer", Metadata.ASCII_STRING_MARSHALLER);
+    private static final List<String> KEYS =
+            IntStream.range(0, 40).mapToObj(Integer::toString).toList();
+
+    private static ConfigurableApplicationContext shop;
+    private static GossipNode node;
+    private static final Map<String, GossipNode> members = new TreeMap<>();
+
+    private final Map<String, Instance> instances = new TreeMap<>();
+    private ManagedChannel billing;
+
+    @BeforeAll
+    static void start() {
+        shop = new SpringApplicationBuilder(ShopApplication.class)
+                .web(WebApplicationType.NONE)
+                .run(
+                        "--gossip.bind-port=0",
+                        "--gossip.seeds=",
+                        "--gossip.zone=a",
+                        "--gossip.loadbalancer.zone-overload=1.5",
+                        "--gossip.loadbalancer.key-headers.billing=Customer",
+                        "--spring.grpc.client.channel.first.target=gossip:///billing",
+                        "--spring.grpc.client.channel.first.default.load-balancing-policy=pick_first");
+        node = shop.getBean(GossipNode.class);
+        for (String name : List.of("a1", "a2", "b1", "b2")) {
+            members.put(
+                    name,
+                    Gossip.builder()
+                            .name(name)
+                            .bind("127.0.0.1", 0)
+                            .seeds(node.advertisedAddress().toString())
+                            .start());
+        }
+    }
+
+    @AfterAll
+    static void stop() {
+        shop.close();
+        members.values().forEach(GossipNode::shutdown);
+    }
+
+    @BeforeEach
+    void startInstances() throws IOException {
+        for (String name : members.keySet()) {
+            instances.put(name, new Instance(name));
+        }
+        soon().until(() -> node.catalog().instances("billing").size() == 4);
+        billing = shop.getBean(GrpcChannelFactory.class).createChannel("billing");
+    }
+
+    @AfterEach
+    void stopInstances() {
+        billing.shutdownNow();
+        instances.values().forEach(Instance::stop);
+        soon().until(() -> node.catalog().instances("billing").isEmpty());
+    }
+
+    @Test
+    void keysGoToTheirOwnersFromTheFirstCallAndToTheSameSubstituteIfOneRefuses() {
+        List<String> owners = owners();
+        assertThat(answersByKey(billing)).containsAll(instances.keySet()).isEqualTo(owners);
+
+        instances.get("b1").server.shutdownNow();
+        soon().until(() -> instances.keySet().containsAll(answersByKey(billing)));
+        List<String> substitutes = answersByKey(billing);
+
+        instances.get("b1").offer(false);
+        soon().untilAsserted(() -> assertThat(owners()).isEqualTo(substitutes));
+    }
+
+    @Test
+    void keysLeaveAnUnhealthyOwnerAndReturn() {
+        List<String> before = answersByKey(billing);
+
+        instances.get("a1").offer(false);
+        soon().untilAsserted(() ->
+                assertThat(answersByKey(billing)).doesNotContain("a1").isEqualTo(owners()));
+
+        instances.get("a1").offer(true);
+        soon().untilAsserted(() -> assertThat(answersByKey(billing)).isEqualTo(before));
+    }
+
+    @Test
+    void aKeyWhoseCallsFailCostsItsOwnerNoOtherCall() {
+        soon().until(() -> answers(billing, 40).containsAll(instances.keySet()));
+        String key = KEYS.get(owners().indexOf("a1"));
+        instances.values().forEach(any -> any.fails = metadata -> key.equals(metadata.get(CUSTOMER)));
+
+        assertThat(Stream.generate(() -> answer(billing, key)).limit(40)).containsOnly("a1 failed");
+
+        assertThat(Collections.frequency(answers(billing, 40), "a1")).isBetween(13, 17);
+    }
+
+    @Test
+    void callsWithoutAKeyStayInTheirZoneAsFarAsTheBoundAllowsAndAreCounted() {
+        SimpleMeterRegistry meters = new SimpleMeterRegistry();
+        shop.getBean("gossipCrossZoneMeter", MeterBinder.class).bindTo(meters);
+        var crossing = meters.get("gossip.loadbalancer.crosszone")
+                .tag("target", "billing (gRPC)")
+                .functionCounter();
+        soon().until(() -> answers(billing, 40).containsAll(instances.keySet()));
+        double before = crossing.count();
+
+        List<String> answers = answers(billing, 200);
+
+        long leaving = answers.stream().filter(name -> name.startsWith("b")).count();
+        assertThat(leaving).isBetween(47L, 53L);
+        assertThat(crossing.count() - before).isEqualTo((double) leaving);
+    }
+
+    @Test
+    void callsLeaveAZoneThatFailsAsAWholeButItsKeysStay() {
+        soon().until(() -> answers(billing, 40).containsAll(instances.keySet()));
+
+        List.of("a1", "a2").forEach(name -> instances.get(name).fails = any -> true);
+
+        soon().untilAsserted(() -> assertThat(answers(billing, 20)).containsOnly("b1", "b2"));
+        assertThat(answersByKey(billing)).contains("a1 failed", "a2 failed");
+    }
+
+    @Test
+    void aPolicyThatTheApplicationHasChosenStays() {
+        ManagedChannel first = shop.getBean(GrpcChannelFactory.class).createChannel("first");
+        try {
+            assertThat(Set.copyOf(answersByKey(first))).hasSize(1);
+        } finally {
+            first.shutdownNow();
+        }
+    }
+
+    @Test
+    void aChannelBuiltByHandNamesThePolicyAndSaysWhenNoInstanceIsLeft() {
+        ManagedChannel byHand = Grpc.newChannelBuilder("gossip:///billing", InsecureChannelCredentials.create())
+                .defaultLoadBalancingPolicy("gossip")
+                .build();
+        try {
+            assertThat(answersByKey(byHand)).isEqualTo(owners());
+
+            instances.values().forEach(any -> any.announce(Map.of()));
+
+            soon().untilAsserted(() -> assertThatExceptionOfType(StatusRuntimeException.class)
+                    .isThrownBy(() -> Billing.instance(byHand))
+                    .withMessageContaining("No instance of the service 'billing' is known"));
+        } finally {
+            byHand.shutdownNow();
+        }
+    }
+
+    private static ConditionFactory soon() {
+        return await().atMost(Duration.ofSeconds(30)).pollInterval(Duration.ofMillis(10));
+    }
+
+    private static List<String> owners() {
+        KeyOwners owners = node.keyOwners("billing");
+        return KEYS.stream()
+                .map(key -> owners.ownerOf(key).orElseThrow().instanceId())
+                .toList();
+    }
+
+    private static List<String> answersByKey(Channel channel) {
+        return KEYS.stream().map(key -> answer(channel, key)).toList();
+    }
+
+    private static List<String> answers(Channel channel, int calls) {
+        return Stream.generate(() -> answer(channel, "")).limit(calls).toList();
+    }
+
+    /** The name of the instance, or the description of the failure. */
+    private static String answer(Channel channel, String key) {
+        Metadata metadata = new Metadata();
+        metadata.put(CUSTOMER, key);
+        try {
+            return Billing.instance(
+                    ClientInterceptors.intercept(channel, MetadataUtils.newAttachHeadersInterceptor(metadata)));
+        } catch (StatusRuntimeException failure) {
+            return String.valueOf(failure.getStatus().getDescription());
+        }
+    }
+
+    /** A server without Spring, which the member of the same name offers. */
+    private static final class Instance implements ServerInterceptor {
+
+        private final String name;
+        private final Server server;
+        private final String port;
+        private volatile Predicate<Metadata> fails = any -> false;
+
+        Instance(String name) throws IOException {
+            this.name = name;
+            server = NettyServerBuilder.forAddress(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))
+                    .addService(new Billing(new MockEnvironment().withProperty("instance", name)))
+                    .intercept(this)
+                    .build()
+                    .start();
+            port = String.valueOf(server.getPort());
+            offer(true);
+        }
+
+        void offer(boolean healthy) {
+            announce(Map.of(
+                    "service",
+                    "billing",
+                    "port",
+                    port,
+                    "gRPC_port",
+                    port,
+                    "zone",
+                    name.substring(0, 1),
+                    "gossip-unhealthy",
+                    String.valueOf(!healthy)));
+        }
+
+        void announce(Map<String, String> tags) {
+            CompletableFuture<Void> unused = members.get(name).serf().setTags(tags);
+        }
+
+        @Override
+        public <Q, A> ServerCall.Listener<Q> interceptCall(
+                ServerCall<Q, A> call, Metadata metadata, ServerCallHandler<Q, A> next) {
+            if (!fails.test(metadata)) {
+                return next.startCall(call, metadata);
+            }
+            call.close(Status.INTERNAL.withDescription(name + " failed"), new Metadata());
+            return new ServerCall.Listener<>() {};
+        }
+
+        void stop() {
+            announce(Map.of());
+            server.shutdownNow();
+        }
+    }
+}
