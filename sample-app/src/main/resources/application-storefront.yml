@@ -17,6 +17,12 @@ spring:
         max-retries-on-same-service-instance: 0
         max-retries-on-next-service-instance: 2
 
+# Calls with this header go to the inventory that owns its value.
+gossip:
+  loadbalancer:
+    key-headers:
+      inventory: X-Product
+
 # Hides the warning at every call without an inventory; the page shows this state.
 logging:
   level:

@@ -7,6 +7,7 @@ import org.springframework.web.ErrorResponseException;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.RequestMapping;
+import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
 /** Lists the products. A single product includes the stock that an inventory reports. */
@@ -30,9 +31,9 @@ final class ProductController {
     }
 
     @GetMapping("/{sku}")
-    Offer offer(@PathVariable String sku) {
+    Offer offer(@PathVariable String sku, @RequestParam(defaultValue = "false") boolean byProduct) {
         Product product = catalog.product(sku).orElseThrow(() -> unknown(sku));
-        return Offer.of(product, stock.stockOf(sku).orElse(null), attempts.list());
+        return Offer.of(product, stock.stockOf(sku, byProduct).orElse(null), attempts.list());
     }
 
     private static ErrorResponseException unknown(String sku) {

@@ -23,9 +23,9 @@ final class StockLookup {
         this.inventory = inventory;
     }
 
-    Optional<Stock> stockOf(String sku) {
+    Optional<Stock> stockOf(String sku, boolean byProduct) {
         try {
-            return Optional.of(inventory.stock(sku));
+            return Optional.of(inventory.stock(sku, byProduct ? sku : null));
         } catch (RestClientException | IllegalStateException | IllegalArgumentException failure) {
             // The load balancer throws the latter two if there is no instance.
             log.debug("No stock for {}", sku, failure);

@@ -85,7 +85,7 @@ class ClusterPageIT {
 
     @Test
     @Tag("slow")
-    void pageShowsEurekaClientsAndWhichInstanceCallsAvoid(@TempDir Path directory) throws Exception {
+    void pageShowsEurekaClientsAndWhatIsWrongWithCalls(@TempDir Path directory) throws Exception {
         Optional<Chromium> browser = Chromium.find();
         assumeTrue(browser.isPresent(), "no Chromium on the path, so the page cannot be tested");
         try (GossipNode well = member("well", Map.of("service", "orders", "port", "8081"));
@@ -101,13 +101,23 @@ class ClusterPageIT {
                                 "--management.endpoints.web.exposure.include=gossippage",
                                 "--gossip.bind-address=127.0.0.1",
                                 "--gossip.bind-port=0",
+                                "--gossip.zone=a",
                                 "--gossip.seeds=" + unwell.advertisedAddress())) {
             GossipNode node = application.getBean(GossipNode.class);
             ProxiedInstance client = new ProxiedInstance(
                     "legacy", "old-client", "127.0.0.1", "", 8083, false, ProxiedInstance.UP, 1, Map.of(), Map.of());
-            new ProxiedInstances(well.serf()).offer(List.of(client)).join();
+            new ProxiedInstances(well.serf())
+                    .offer(List.of(client, pricesIn("a", 8084), pricesIn("b", 8085), pricesIn("c", 8086)))
+                    .join();
             await().until(() -> node.catalog().instances("orders").size() == 2
-                    && node.catalog().instances("legacy").size() == 1);
+                    && node.catalog().instances("legacy").size() == 1
+                    && node.catalog().instances("prices").size() == 3
+                    && node.catalog().instances("inventory").size() == 1);
+            assertThat(application
+                            .getBean(LoadBalancerClient.class)
+                            .choose("prices")
+                            .getPort())
+                    .isEqualTo(8084);
             assertThat(application
                             .getBean(LoadBalancerClient.class)
                             .choose("orders")
@@ -120,6 +130,8 @@ class ClusterPageIT {
                     .contains("Calls avoid the instance 127.0.0.1:8082 of orders: its health check fails")
                     .containsPattern("This began \\d+ s ago")
                     .contains("Look at its endpoint health.")
+                    .contains("The instances of prices in the zone a get 3 times the average")
+                    .contains("Set gossip.loadbalancer.zone-overload")
                     .contains("<b>legacy</b>", ">old-client<")
                     .doesNotContain("Calls avoid the instance 127.0.0.1:8081");
         }
@@ -242,6 +254,11 @@ class ClusterPageIT {
 
     private static boolean knowsThatTheVictimFailed(Serf serf) {
         return serf.member("victim").orElseThrow().status() == MemberStatus.FAILED;
+    }
+
+    private static ProxiedInstance pricesIn(String zone, int port) {
+        return new ProxiedInstance(
+                "prices", zone, "127.0.0.1", "", port, false, ProxiedInstance.UP, 1, Map.of("zone", zone), Map.of());
     }
 
     private static GossipNode member(String name, Map<String, String> tags, String... seeds) {

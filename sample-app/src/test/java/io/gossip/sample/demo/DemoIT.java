@@ -10,10 +10,12 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 /** The demo in the README, started from the packaged JAR file. Each test starts its own demo. */
 @Tag("slow")
@@ -29,6 +31,7 @@ class DemoIT {
         try (DemoProcess demo = DemoProcess.start();
                 Caller caller = startCalling(demo)) {
             findEachOtherAndBothAnswer(demo, caller);
+            eachProductHasItsOwnInventory(demo);
             stopOne(demo, caller);
             startAnother(demo, caller);
             killOne(demo, caller);
@@ -109,6 +112,17 @@ class DemoIT {
         assertThat(demo.named("alive")).hasSize(3);
         int from = caller.count();
         within(Duration.ofSeconds(5)).until(() -> caller.answeredBy(from).containsAll(demo.inventories()));
+    }
+
+    private static void eachProductHasItsOwnInventory(DemoProcess demo) {
+        for (JsonNode product : demo.get("/api/products")) {
+            String path = "/api/products/" + product.path("sku").asString() + "?byProduct=true";
+            assertThat(Stream.generate(() -> demo.get(path).path("answeredBy").asString())
+                            .limit(3)
+                            .distinct())
+                    .singleElement()
+                    .isIn(demo.inventories());
+        }
     }
 
     private static void stopOne(DemoProcess demo, Caller caller) {

@@ -15,7 +15,7 @@ class ProductControllerTest {
 
     @Test
     void listsProductsWithoutCallingAnInventory() {
-        MockMvcTester http = storefront(sku -> {
+        MockMvcTester http = storefront((sku, key) -> {
             throw new AssertionError("asked for " + sku);
         });
 
@@ -30,7 +30,7 @@ class ProductControllerTest {
 
     @Test
     void returnsTheStockAndAllAttempts() {
-        MockMvcTester http = storefront(sku -> {
+        MockMvcTester http = storefront((sku, key) -> {
             attempts.add(new Attempt("inventory-1", "connection refused"));
             attempts.add(new Attempt("inventory-2", null));
             return new Stock(42, "inventory-2");
@@ -49,14 +49,14 @@ class ProductControllerTest {
 
     @Test
     void isSoldOutIfTheStockIsEmpty() {
-        assertThat(storefront(sku -> new Stock(0, "inventory-1")).get().uri("/api/products/french-press"))
+        assertThat(storefront((sku, key) -> new Stock(0, "inventory-1")).get().uri("/api/products/french-press"))
                 .bodyJson()
                 .isLenientlyEqualTo("{\"availability\": \"sold out\", \"quantity\": 0}");
     }
 
     @Test
     void returnsAProductEvenIfNoInventoryAnswers() {
-        MockMvcTester http = storefront(sku -> {
+        MockMvcTester http = storefront((sku, key) -> {
             throw new ResourceAccessException("refused");
         });
 
@@ -70,7 +70,7 @@ class ProductControllerTest {
 
     @Test
     void returnsAProductEvenIfThereIsNoInventory() {
-        MockMvcTester http = storefront(sku -> {
+        MockMvcTester http = storefront((sku, key) -> {
             throw new IllegalStateException("No instances available for inventory");
         });
 
@@ -82,7 +82,7 @@ class ProductControllerTest {
 
     @Test
     void anUnknownProductIsNotFound() {
-        assertThat(storefront(sku -> new Stock(1, "inventory-1")).get().uri("/api/products/teapot"))
+        assertThat(storefront((sku, key) -> new Stock(1, "inventory-1")).get().uri("/api/products/teapot"))
                 .hasStatus(HttpStatus.NOT_FOUND)
                 .bodyJson()
                 .extractingPath("$.detail")
