@@ -1,5 +1,6 @@
 package io.gossip.discovery.internal;
 
+import io.gossip.internal.ReportTags;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
@@ -35,11 +36,11 @@ public final class Rendezvous<T> {
         }
 
         boolean isUnhealthy() {
-            return Boolean.parseBoolean(text("gossip-unhealthy"));
+            return Boolean.parseBoolean(text(ReportTags.UNHEALTHY));
         }
 
         double weight() {
-            return (double) number("weight", 0, Integer.MAX_VALUE, 1) * number("gossip-warmth", 1, WARM, WARM);
+            return (double) number("weight", 0, Integer.MAX_VALUE, 1) * number(ReportTags.WARMTH, 1, WARM, WARM);
         }
 
         private String text(String name) {

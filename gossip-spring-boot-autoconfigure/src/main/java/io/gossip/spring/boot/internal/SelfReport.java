@@ -1,5 +1,6 @@
 package io.gossip.spring.boot.internal;
 
+import io.gossip.internal.ReportTags;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.springframework.cloud.client.ServiceInstance;
@@ -16,13 +17,13 @@ import org.springframework.cloud.client.ServiceInstance;
 public record SelfReport(boolean unhealthy, boolean failing, int warmth, int weight, boolean hintedOnly) {
 
     /** Metadata that is {@code true} while the health check fails. */
-    public static final String UNHEALTHY = "gossip-unhealthy";
+    public static final String UNHEALTHY = ReportTags.UNHEALTHY;
 
     /** Metadata that is {@code true} while the instance answers with errors. */
-    public static final String FAILING = "gossip-failing";
+    public static final String FAILING = ReportTags.FAILING;
 
     /** Metadata with the percentage during a warm-up. */
-    public static final String WARMTH = "gossip-warmth";
+    public static final String WARMTH = ReportTags.WARMTH;
 
     /** Metadata that is {@code true} for an instance that calls must ask for. */
     public static final String HINTED_ONLY = "gossip-hinted-only";
