@@ -9,8 +9,6 @@ import io.gossip.runtime.internal.Tasks;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** How delegates are called: directly on the event loop, or on the application's executor. Used on the event loop. */
 public interface DelegateCalls {
@@ -122,8 +120,6 @@ public interface DelegateCalls {
      * otherwise a valid message might be refused forever.
      */
     final class OffLoop implements DelegateCalls {
-
-        private static final Logger log = LoggerFactory.getLogger(OffLoop.class);
 
         private final EventLoop loop;
         private final Outbox outbox;
