@@ -53,12 +53,12 @@ public final class KeyOwners {
     /**
      * The instance that owns a key now.
      *
-     * @param key any text; case and blanks matter
+     * @param key any text; its case matters, but blanks around it do not, as in a header
      * @return empty if the service has no instance, and during the node's first attempt to join, which lasts five seconds at most: a node
      *     that does not know the others yet would own every key
      */
     public Optional<ServiceInstance> ownerOf(String key) {
-        return Optional.ofNullable(current().choice.owner(key));
+        return Optional.ofNullable(current().choice.owner(key.strip()));
     }
 
     /**
@@ -68,7 +68,7 @@ public final class KeyOwners {
      * @return false if the key has no owner
      */
     public boolean isMine(String key) {
-        ServiceInstance owner = current().choice.owner(key);
+        ServiceInstance owner = current().choice.owner(key.strip());
         return owner != null && owner.member().equals(self.get());
     }
 

@@ -95,6 +95,7 @@ class AccessIT {
         "CERTIFICATE, CERTIFICATE, true",
         "CERTIFICATE, EXPIRED_CERTIFICATE, false"
     })
+    @Tag("slow")
     void visitorCanDoEverythingOrNothing(Secret ofCluster, Secret ofVisitor, boolean admitted) {
         boolean keyed = ofCluster != Secret.CERTIFICATE;
         UnaryOperator<GossipBuilder> member = builder -> {

@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -108,6 +109,7 @@ class AttachmentsIT {
     }
 
     @Test
+    @Tag("slow")
     void membersWithCertificatesFollowAListThatKeepsChanging() {
         GossipNode agent = nodes.start(node("billing", Protection.VERIFIED).profile(Profile.LAN));
         List<GossipNode> members = new ArrayList<>();

@@ -26,6 +26,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Nodes without sockets, which get them later or never. */
@@ -102,6 +103,7 @@ class DisconnectedNodeIT {
     }
 
     @Test
+    @Tag("slow")
     void mayLeaveAndComeBackAsAnotherNode() {
         node.connect();
         await().until(() -> cluster.serf().members().size() == 2);

@@ -29,6 +29,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -154,6 +155,7 @@ class GossipNodeIT {
     }
 
     @Test
+    @Tag("slow")
     void closingIsIdempotentAndFreesPortAndThreads() {
         int port = Loopback.freePort();
         GossipNode node = start(local().name("closing").bind("127.0.0.1", port));
@@ -189,6 +191,7 @@ class GossipNodeIT {
     }
 
     @Test
+    @Tag("slow")
     void shutdownDoesNotWaitForALeaveThatIsUnderWay() throws Exception {
         GossipNode first = start(local().name("n1"));
         int port = Loopback.freePort();

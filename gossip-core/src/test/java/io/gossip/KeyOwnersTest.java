@@ -50,6 +50,17 @@ class KeyOwnersTest {
     }
 
     @Test
+    void blanksAroundAKeyDoNotCount() {
+        offer("a", "billing", Map.of());
+        offer("b", "billing", Map.of());
+
+        assertThat(IntStream.range(0, 50).mapToObj(String::valueOf)).allSatisfy(key -> {
+            assertThat(owners.ownerOf(" " + key + "\t")).isEqualTo(owners.ownerOf(key));
+            assertThat(owners.isMine(" " + key)).isEqualTo(owners.isMine(key));
+        });
+    }
+
+    @Test
     void anInstanceKeepsItsKeysUnderAnotherMemberIfItKeepsItsId() {
         offer("a", "billing", Map.of());
         offer("b", "billing", Map.of("id", "second"));

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A node whose generated name another node has been given explicitly. */
@@ -36,6 +37,7 @@ class NameConflictIT {
     }
 
     @Test
+    @Tag("slow")
     void joinsAgainUnderANewName() {
         int port = Loopback.freePort();
         String generated = NodeName.of(Address.of(new InetSocketAddress(InetAddress.getLoopbackAddress(), port)));

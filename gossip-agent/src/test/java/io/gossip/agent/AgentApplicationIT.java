@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -35,6 +36,7 @@ class AgentApplicationIT {
     private static final String KEY = "MDEyMzQ1Njc4OWFiY2RlZg==";
 
     @Test
+    @Tag("slow")
     void aSidecarWithoutTheWholeApplicationLooksTheSameToTheCluster() throws IOException {
         GossipNode seed =
                 Gossip.builder().bind("127.0.0.1", 0).encryptionKey(KEY).start();

@@ -11,8 +11,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeoutException;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Resolves names like the JVM (hosts file, DNS and its cache), or as the application does, on threads that may block.
@@ -23,8 +21,6 @@ import org.slf4j.LoggerFactory;
  */
 @Internal
 public final class JdkResolver implements Resolver {
-
-    private static final Logger log = LoggerFactory.getLogger(JdkResolver.class);
 
     private static final int THREADS = 2;
     private static final int WAITING = 64;

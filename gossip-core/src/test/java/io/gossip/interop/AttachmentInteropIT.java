@@ -11,10 +11,12 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A Go agent passes the fingerprint of large metadata on, and sees what routing needs. */
+@Tag("slow")
 class AttachmentInteropIT {
 
     private static final Duration SOON = Duration.ofSeconds(20);

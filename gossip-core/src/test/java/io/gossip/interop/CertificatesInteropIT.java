@@ -17,10 +17,12 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Java nodes with certificates and a shared key, and a real {@code serf} agent that only has the key. */
+@Tag("slow")
 class CertificatesInteropIT {
 
     private static final Authority AUTHORITY = new Authority("cluster");

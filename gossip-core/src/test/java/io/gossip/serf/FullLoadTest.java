@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.LongUnaryOperator;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -23,6 +24,7 @@ class FullLoadTest {
 
     @ParameterizedTest(name = "gossiped: {0}")
     @ValueSource(booleans = {false, true})
+    @Tag("slow")
     void killedMembersAndNoOthersAreDetectedAsFastAsWhenIdle(boolean gossiped) {
         Duration idle = longest(seed -> stepsUntilDetected(seed, gossiped, 0));
         Duration loaded = longest(seed -> stepsUntilDetected(seed, gossiped, 10)); // 1,000 events a second in total

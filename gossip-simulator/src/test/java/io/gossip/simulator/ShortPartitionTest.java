@@ -9,12 +9,14 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Both sides of a partition soon suspect each other, which must not cost a member its place if the partition ends in time. */
 class ShortPartitionTest {
 
     @Test
+    @Tag("slow")
     void noMemberIsDeclaredDeadIfAThirdOfThirtyIsCutOffForSixSeconds() {
         assertThat(LongStream.rangeClosed(1, 20))
                 .allSatisfy(seed -> assertThat(deaths(seed)).isEmpty());

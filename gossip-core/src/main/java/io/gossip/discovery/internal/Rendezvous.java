@@ -57,6 +57,13 @@ public final class Rendezvous<T> {
         }
     }
 
+    // Factors of a weight. Each is so small that no draw and no weight makes up for it, so they rank the instances as
+    // the load balancer
+    // does: those without weight come before the unhealthy ones, and these before the suspected ones.
+    private static final double WITHOUT_WEIGHT = 0x1p-128;
+    private static final double UNHEALTHY = 0x1p-256;
+    private static final double SUSPECTED = 0x1p-512;
+
     private final List<T> instances;
     private final long[] hashes;
     private final double[] weights;
@@ -75,7 +82,9 @@ public final class Rendezvous<T> {
                 unlessMost(all.stream().filter(suspected.negate()).toList(), Candidate::isUnhealthy);
         this.hashes = all.stream().mapToLong(any -> KeyHash.of(any.id())).toArray();
         this.weights = all.stream()
-                .mapToDouble(any -> suspected.test(any) || unhealthy.test(any) ? 0 : any.weight())
+                .mapToDouble(any -> Math.max(any.weight(), WITHOUT_WEIGHT)
+                        * (unhealthy.test(any) ? UNHEALTHY : 1)
+                        * (suspected.test(any) ? SUSPECTED : 1))
                 .toArray();
     }
 

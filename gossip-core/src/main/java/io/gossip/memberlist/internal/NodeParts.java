@@ -32,7 +32,7 @@ import io.gossip.memberlist.internal.probe.FailureDetector;
 import io.gossip.memberlist.internal.probe.Helpers;
 import io.gossip.memberlist.internal.probe.IndirectPings;
 import io.gossip.memberlist.internal.probe.Probe;
-import io.gossip.memberlist.internal.proof.Chains;
+import io.gossip.memberlist.internal.proof.CertificateChains;
 import io.gossip.memberlist.internal.proof.Proofs;
 import io.gossip.memberlist.internal.receive.PacketReceiver;
 import io.gossip.memberlist.internal.receive.SourceLimit;
@@ -90,7 +90,7 @@ public final class NodeParts implements Transport.Handler, MemberlistLayer {
     public final Application application;
     public final OwnMeta ownMeta;
     public final Proofs proofs;
-    public final Chains chains;
+    public final CertificateChains chains;
     public final Pages pages;
     public final MemberTable table;
     public final LocalHealth health;
@@ -153,7 +153,7 @@ public final class NodeParts implements Transport.Handler, MemberlistLayer {
         BroadcastQueue news = addBroadcastQueue();
         boolean certified = transport.hasCertificate();
         Plausibility plausibility = new Plausibility(config.admission(), table, badInput);
-        this.chains = new Chains(config, loop, table, this::streamClient);
+        this.chains = new CertificateChains(config, loop, table, this::streamClient);
         this.pages = new Pages(config, loop, table, this::streamClient, badInput, upper::keepsPages);
         this.proofs =
                 new Proofs(config, environment.identities(), codec, table, chains, sender, plausibility, warnings);

@@ -151,6 +151,19 @@ class RendezvousTest {
     }
 
     @Test
+    void anInstanceWithoutWeightComesBeforeAnUnhealthyOneAndThatBeforeASuspectedOne() {
+        Candidate unhealthy =
+                new Candidate("unhealthy", Map.of("gossip-unhealthy", "true", "weight", "2000000000"), false);
+        Candidate suspected = new Candidate("suspected", Map.of("weight", "2000000000"), true);
+        Rendezvous<Candidate> choice = among(List.of(suspected, unhealthy, weighted(1, 0)));
+
+        assertThat(IntStream.range(0, 1_000).mapToObj(String::valueOf)).allSatisfy(key -> {
+            assertThat(choice.owner(key)).isEqualTo(weighted(1, 0));
+            assertThat(choice.owner(key, any -> !any.equals(weighted(1, 0)))).isEqualTo(unhealthy);
+        });
+    }
+
+    @Test
     void aChoiceAllocatesNothing() {
         ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
         Rendezvous<Candidate> choice = among(instances(10, i -> weighted(i, i)));

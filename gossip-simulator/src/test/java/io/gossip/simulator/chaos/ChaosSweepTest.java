@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Clusters with all kinds of faults, one for each seed. CI has many more and larger ones, and {@code -Pnightly} thousands. */
+@Tag("slow")
 class ChaosSweepTest {
 
     private static final Duration CHAOS = Duration.ofSeconds(60);

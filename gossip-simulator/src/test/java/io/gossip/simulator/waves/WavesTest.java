@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Test;
 class WavesTest {
 
     @Test
+    @Tag("slow")
     void callersKnowOfADeploymentInTimeAlthoughPacketsAreLost() {
         Row row = new Row(150);
         Waves.deploy(new Cluster(1, 0.01).formed(150), row);

@@ -43,6 +43,7 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.support.GenericApplicationContext;
 
 /** The page for operators in a browser, served by a real application under paths that are not the default ones. */
+@Tag("slow")
 class ClusterPageIT {
 
     private static final String HOSTILE = "<img src=x onerror=document.title='run'>";

@@ -25,7 +25,7 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Fetches content by its fingerprint (protocol reference, section 12.6), so it does not matter who sends it. {@code Chains}
+ * Fetches content by its fingerprint (protocol reference, section 12.6), so it does not matter who sends it. {@code CertificateChains}
  * and {@link Pages} each have their own, so that membership does not wait for pages.
  */
 public final class Downloads {

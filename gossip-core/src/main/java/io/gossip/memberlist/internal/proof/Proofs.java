@@ -50,7 +50,7 @@ public final class Proofs {
     private final MemberlistConfig config;
     private final Identities identities;
     private final MemberTable table;
-    private final Chains chains;
+    private final CertificateChains chains;
     private final PacketSender sender;
     private final Plausibility plausibility;
     private final Warnings warnings;
@@ -69,7 +69,7 @@ public final class Proofs {
             Identities identities,
             MessageCodec codec,
             MemberTable table,
-            Chains chains,
+            CertificateChains chains,
             PacketSender sender,
             Plausibility plausibility,
             Warnings warnings) {

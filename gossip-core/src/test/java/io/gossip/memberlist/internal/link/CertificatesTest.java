@@ -16,6 +16,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -140,6 +141,7 @@ class CertificatesTest {
     }
 
     @Test
+    @Tag("slow")
     void keyIsRenewedEveryHourAndAllMembersCanReadIt() {
         cluster.certificates = true;
         List<TestNode> nodes = cluster.form(5);

@@ -62,7 +62,7 @@ class CertifiedNewsTest {
         Serf author = join(new Chained(intermediate ? chain(99, 400, 400) : chain(99, 1_300), true));
         assertGossipWithFewStreams(author, "first");
 
-        time.advance(Chains.SPREADING);
+        time.advance(CertificateChains.SPREADING);
         assertOneHopWithoutStreams(author);
     }
 
@@ -70,7 +70,7 @@ class CertifiedNewsTest {
     void aNodeThatHasLongBeenAloneLeavesItsChainToGossip() {
         form(number -> new Chained(chain(number, 600), true));
         Serf author = start(new Chained(chain(99, 400, 400), true));
-        time.advance(Chains.SPREADING);
+        time.advance(CertificateChains.SPREADING);
         join(author, others.get(0));
         assertGossipWithFewStreams(author, "first");
     }
@@ -80,7 +80,7 @@ class CertifiedNewsTest {
         form(number -> new Chained(chain(number, 600), true));
         Chained identities = new Chained(chain(98, 400, 400), true);
         Serf author = join(identities);
-        time.advance(Chains.SPREADING.plus(A_MOMENT));
+        time.advance(CertificateChains.SPREADING.plus(A_MOMENT));
         identities.chain = chain(99, 400, 400);
         assertGossipWithFewStreams(author, "renewed");
     }

@@ -35,6 +35,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What callers see of content that has no room in the tags (serf protocol reference, section 3.13). */
@@ -438,6 +439,7 @@ class AttachmentsTest {
     class Changes {
 
         @Test
+        @Tag("slow")
         void followingChangesGivesTheSameCatalogAsReadingAllMembers() {
             SplittableRandom random = new SplittableRandom(7);
             List<Serf> members = new ArrayList<>(List.of(caller, a, b));

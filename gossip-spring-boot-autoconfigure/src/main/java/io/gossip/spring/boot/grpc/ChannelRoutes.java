@@ -14,7 +14,9 @@ import java.util.Objects;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.cloud.client.ServiceInstance;
@@ -52,13 +54,13 @@ record ChannelRoutes(
      */
     Function<Metadata, ServiceInstance> choice(Function<ServiceInstance, ConnectivityState> states) {
         Supplier<ServiceInstance> turns = turns(connected(states));
-        List<ServiceInstance> reachable = owners.stream()
+        Predicate<ServiceInstance> reachable = owners.stream()
                 .filter(any -> states.apply(any) != ConnectivityState.TRANSIENT_FAILURE)
-                .toList();
-        Rendezvous<ServiceInstance> byKey = Keys.owners(reachable);
+                .collect(Collectors.toSet())::contains;
+        Rendezvous<ServiceInstance> byKey = Keys.owners(owners);
         return metadata -> {
             String key = channel.keyOf(metadata);
-            ServiceInstance owner = key == null ? null : byKey.owner(key);
+            ServiceInstance owner = key == null ? null : byKey.owner(key, reachable);
             return owner != null ? owner : turns.get();
         };
     }

@@ -24,6 +24,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -124,6 +125,7 @@ class GossipActuatorAutoConfigurationTest {
     }
 
     @Test
+    @Tag("slow")
     void aNodeThatIsProbablyCutOffReportsItAndStaysUp() {
         // Without refused connections, stopped neighbours look like silent ones.
         GossipBuilderCustomizer onlySilence =
@@ -156,6 +158,7 @@ class GossipActuatorAutoConfigurationTest {
     }
 
     @Test
+    @Tag("slow")
     void aNodeWhoseNameAnotherOneHasIsOutOfService() {
         try (GossipNode member = Gossip.builder()
                         .bind("127.0.0.1", 0)
@@ -316,6 +319,7 @@ class GossipActuatorAutoConfigurationTest {
     }
 
     @Test
+    @Tag("slow")
     void theEndpointAndTheEventTellWhyAMemberFailed() {
         List<Cause> failures = new CopyOnWriteArrayList<>();
         runner.withPropertyValues("gossip.profile=local", "management.endpoints.web.exposure.include=gossip")

@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.cloud.client.discovery.DiscoveryClient;
@@ -23,6 +24,7 @@ import org.springframework.web.client.RestClient;
 class BalancedCallIT {
 
     @Test
+    @Tag("slow")
     void noCallFailsWhileAnInstanceStops() throws Exception {
         int gossipPort = FreePorts.first();
         ExecutorService closer = Executors.newSingleThreadExecutor();

@@ -25,6 +25,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
@@ -188,6 +189,7 @@ class GossipSubscriptionsTest {
     }
 
     @Test
+    @Tag("slow")
     void applicationsLearnThatAnotherNodeHasTheirName() {
         try (GossipNode member = neighbour("member", "");
                 GossipNode twin = neighbour("a", member.advertisedAddress().toString())) {

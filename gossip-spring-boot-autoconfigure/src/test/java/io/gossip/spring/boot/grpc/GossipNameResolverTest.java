@@ -35,6 +35,7 @@ import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -256,6 +257,7 @@ class GossipNameResolverTest {
     }
 
     @Test
+    @Tag("slow")
     void callsAnUnhealthyInstanceForAWhileIfTheRestCannotCope() {
         instances = List.of(reporting(1, SelfReport.UNHEALTHY), member(2));
         startWithResults();

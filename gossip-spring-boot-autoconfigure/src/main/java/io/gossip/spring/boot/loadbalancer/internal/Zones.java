@@ -44,7 +44,7 @@ public final class Zones {
     private final LongAdder crossing = new LongAdder();
     private final AtomicBoolean warned = new AtomicBoolean();
     private volatile Callers callers = new Callers("", Map.of());
-    private volatile @Nullable Overload overload;
+    private volatile Load current = new Load(null, 0);
 
     /**
      * @param ownZone returns the zone of this application, which Eureka's client may set after the first calls
@@ -118,8 +118,8 @@ public final class Zones {
     public void preferredStrictly(List<ServiceInstance> instances) {
         Load load = loads.of(instances, version());
         Overload now = load.overload;
-        if (overload != now) {
-            overload = now;
+        if (current.overload != now) {
+            current = load;
         }
         if (now != null && !warned.get() && nanoTime.getAsLong() - load.since >= LASTING && !warned.getAndSet(true)) {
             log.warn(
@@ -134,7 +134,7 @@ public final class Zones {
 
     @Nullable
     Overload overload() {
-        return overload;
+        return current.overload;
     }
 
     /** An application that offers no service does not know where its other instances are, so it does not warn. */
@@ -143,12 +143,15 @@ public final class Zones {
             return new Load(null, 0);
         }
         ZoneShares shares = shares(instances, settings.useWeights() ? SelfReport::weightOf : any -> 1);
-        return new Load(
-                shares.zones().stream()
-                        .max(Comparator.comparingDouble(shares::strictLoadOf))
-                        .filter(zone -> shares.strictLoadOf(zone) > TOLERATED)
-                        .map(zone -> new Overload(service, zone.name(), Math.rint(10 * shares.strictLoadOf(zone)) / 10))
-                        .orElse(null),
-                nanoTime.getAsLong());
+        Overload found = shares.zones().stream()
+                .max(Comparator.comparingDouble(shares::strictLoadOf))
+                .filter(zone -> shares.strictLoadOf(zone) > TOLERATED)
+                .map(zone -> new Overload(service, zone.name(), Math.rint(10 * shares.strictLoadOf(zone)) / 10))
+                .orElse(null);
+        Load before = current;
+        boolean goesOn = found != null
+                && before.overload != null
+                && before.overload.zone().equals(found.zone());
+        return new Load(found, goesOn ? before.since : nanoTime.getAsLong());
     }
 }

@@ -31,6 +31,14 @@ class StrictZoneWarningTest {
     }
 
     @Test
+    void changesOfTheInstancesDoNotPutOffTheWarningWhileTheZoneStaysOverloaded() {
+        assertThat(callAfter(0, inZones("abbbccc"))).isEmpty();
+        assertThat(callAfter(30, inZones("abbbbccc"))).isEmpty();
+
+        assertThat(callAfter(30, inZones("abbbccc"))).contains("in the zone a");
+    }
+
+    @Test
     void theOverloadFollowsTheInstancesAndTheCallers() {
         List<ServiceInstance> uneven = inZones("abbbccc");
         zones.preferredStrictly(uneven);

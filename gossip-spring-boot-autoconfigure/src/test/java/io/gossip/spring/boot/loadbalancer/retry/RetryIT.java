@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -33,6 +34,7 @@ import org.springframework.web.reactive.function.client.WebClient;
 /**
  * Balanced calls while one of two instances refuses connections. Feign and the gateways are tested in applications/web.
  */
+@Tag("slow")
 class RetryIT {
 
     /** Even, so that round robin sends exactly half of the calls to the closed port first. */

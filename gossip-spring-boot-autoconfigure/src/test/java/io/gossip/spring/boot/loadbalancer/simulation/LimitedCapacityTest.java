@@ -21,6 +21,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Situations in which moving calls can do harm. {@link RandomServicesTest} looks for more. */
 @ExtendWith(QuietLog.class)
+@Tag("slow")
 class LimitedCapacityTest {
 
     @Test

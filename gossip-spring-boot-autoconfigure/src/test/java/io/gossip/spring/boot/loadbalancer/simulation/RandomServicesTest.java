@@ -56,6 +56,7 @@ class RandomServicesTest {
     }
 
     @Test
+    @Tag("slow")
     void losesNoMoreCallsThanRoundRobinInAFewServices() {
         assertThat(compare(0, 40)).noneMatch(Result::isWorse);
     }

@@ -13,6 +13,7 @@ import io.gossip.spring.boot.loadbalancer.simulation.Traffic.Kind;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -24,6 +25,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** What avoiding gains while the other instances have capacity to spare. The first instance is the one that becomes sick. */
 @ExtendWith(QuietLog.class)
+@Tag("slow")
 class SickInstancesTest {
 
     enum Sickness {

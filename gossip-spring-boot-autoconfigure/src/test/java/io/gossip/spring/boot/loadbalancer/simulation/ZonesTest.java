@@ -8,6 +8,7 @@ import io.gossip.spring.boot.loadbalancer.simulation.Instance.Overload;
 import io.gossip.spring.boot.loadbalancer.simulation.SickInstancesTest.Sickness;
 import io.gossip.spring.boot.loadbalancer.simulation.Traffic.Call;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -16,6 +17,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** The caller is in the zone of the first instances. */
 @ExtendWith(QuietLog.class)
+@Tag("slow")
 class ZonesTest {
 
     @ParameterizedTest

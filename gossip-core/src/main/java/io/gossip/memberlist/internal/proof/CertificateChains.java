@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Having a chain says nothing about whether it is valid: {@link Identities} decides that for each announcement.
  */
-public final class Chains implements Downloads.User {
+public final class CertificateChains implements Downloads.User {
 
     /** How many chains are kept beyond one for each known node. */
     static final int MAX_SPARE = 1_024;
@@ -44,7 +44,8 @@ public final class Chains implements Downloads.User {
 
     private long ownNewAt;
 
-    public Chains(MemberlistConfig config, EventLoop loop, MemberTable table, Supplier<StreamClient> streams) {
+    public CertificateChains(
+            MemberlistConfig config, EventLoop loop, MemberTable table, Supplier<StreamClient> streams) {
         this.loop = loop;
         this.table = table;
         this.ownNewAt = loop.nanoTime();

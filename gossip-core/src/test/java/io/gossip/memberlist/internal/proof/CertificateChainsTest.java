@@ -31,10 +31,11 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** The limits for chains of certificates, whatever other nodes send (protocol reference, section 12.6). */
-class ChainsTest {
+class CertificateChainsTest {
 
     private final Rig rig = new Rig();
-    private final Chains chains = new Chains(rig.config, rig.loop, rig.table, () -> rig.streamClient);
+    private final CertificateChains chains =
+            new CertificateChains(rig.config, rig.loop, rig.table, () -> rig.streamClient);
     private final Plausibility plausibility = new Plausibility(rig.config.admission(), rig.table, rig.badInput);
     private final Chained identities = new Chained(chain(0, 400, 400), true);
     private final Proofs proofs =
@@ -44,14 +45,14 @@ class ChainsTest {
     void chainsOfMembersAreKeptAndOthersForgotten() {
         rig.peer("b");
         rig.entry("b").proof(proofs.keep(rig.entry("b"), identities.prove(Say.alive("b", 1))));
-        List<Bytes> others = IntStream.rangeClosed(1, 3 * Chains.MAX_SPARE)
+        List<Bytes> others = IntStream.rangeClosed(1, 3 * CertificateChains.MAX_SPARE)
                 .mapToObj(i -> chain(i, 40))
                 .toList();
         others.forEach(chain -> chains.received(list(chain), 1));
         assertThat(chains.get(Pages.fingerprintOf(identities.chain))).isEqualTo(identities.chain);
         assertThat(others)
                 .filteredOn(chain -> !chains.get(Pages.fingerprintOf(chain)).isEmpty())
-                .hasSizeBetween(Chains.MAX_SPARE / 2, Chains.MAX_SPARE + 1);
+                .hasSizeBetween(CertificateChains.MAX_SPARE / 2, CertificateChains.MAX_SPARE + 1);
     }
 
     @Test
