@@ -210,7 +210,7 @@
                 <test.jvm.speed>-XX:+UseSerialGC</test.jvm.speed>
             </properties>
         </profile>
-        <!-- Thousands of seeds instead of hundreds: mvn verify -Pnightly -pl gossip-simulator -am -->
+        <!-- Thousands of seeds instead of hundreds: mvn verify -Pall-tests,nightly -pl gossip-simulator -am -->
         <profile>
             <id>nightly</id>
             <properties>
