@@ -117,7 +117,9 @@ public final class GossipNode implements AutoCloseable {
     public KeyOwners keyOwners(String service) {
         return new KeyOwners(
                 service,
-                () -> firstJoin.isOver(OWNERS_WAIT) ? catalog.current() : Catalog.EMPTY,
+                () -> firstJoin.isOver(OWNERS_WAIT) && serf.state() != SerfState.SHUTDOWN
+                        ? catalog.current()
+                        : Catalog.EMPTY,
                 () -> serf.self().name(),
                 this::onMembersChangedOrJoined);
     }

@@ -50,6 +50,18 @@ class KeyOwnersIT {
         }
     }
 
+    @Test
+    void aNodeThatWasShutDownOwnsNothing() {
+        try (GossipNode node = start("a")) {
+            KeyOwners owners = node.keyOwners("billing");
+            await().until(() -> owners.isMine("7"));
+
+            node.shutdown();
+
+            assertThat(countMine(owners)).isZero();
+        }
+    }
+
     private static long countMine(KeyOwners owners) {
         return IntStream.range(0, 100).filter(key -> owners.isMine("" + key)).count();
     }

@@ -1,6 +1,7 @@
 package io.gossip.discovery.internal;
 
 import io.gossip.internal.ReportTags;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
@@ -75,11 +76,26 @@ public final class Rendezvous<T> {
      * @param describe tells what decides the keys of an instance
      */
     public Rendezvous(List<T> instances, Function<T, Candidate> describe) {
+        this(instances, instances, describe);
+    }
+
+    /**
+     * Prepares the choice among the instances that are left for a call.
+     *
+     * @param instances in any order, which matters only if two have the same id
+     * @param ofService all instances of the service. They decide what holds for most, so that what one caller leaves out moves no other key
+     * @param describe tells what decides the keys of an instance
+     */
+    public Rendezvous(List<T> instances, Collection<? extends T> ofService, Function<T, Candidate> describe) {
         this.instances = List.copyOf(instances);
         List<Candidate> all = this.instances.stream().map(describe).toList();
-        Predicate<Candidate> suspected = unlessMost(all, Candidate::suspected);
+        List<Candidate> regular = ofService.stream()
+                .map(describe)
+                .filter(any -> !any.isHintedOnly())
+                .toList();
+        Predicate<Candidate> suspected = unlessMost(regular, Candidate::suspected);
         Predicate<Candidate> unhealthy =
-                unlessMost(all.stream().filter(suspected.negate()).toList(), Candidate::isUnhealthy);
+                unlessMost(regular.stream().filter(suspected.negate()).toList(), Candidate::isUnhealthy);
         this.hashes = all.stream().mapToLong(any -> KeyHash.of(any.id())).toArray();
         this.weights = all.stream()
                 .mapToDouble(any -> Math.max(any.weight(), WITHOUT_WEIGHT)

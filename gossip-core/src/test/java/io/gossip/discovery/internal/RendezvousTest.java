@@ -164,6 +164,15 @@ class RendezvousTest {
     }
 
     @Test
+    void leavingOutAnInstanceDoesNotMakeTheUnhealthyOnesAMajority() {
+        List<Candidate> all = instances(4, i -> new Candidate("" + i, i <= 2 ? UNHEALTHY : Map.of(), false));
+        Rendezvous<Candidate> choice = new Rendezvous<>(all.subList(0, 3), all, any -> any);
+
+        assertThat(IntStream.range(0, 100).mapToObj(key -> owner(choice, "" + key)))
+                .containsOnly("3");
+    }
+
+    @Test
     void aChoiceAllocatesNothing() {
         ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
         Rendezvous<Candidate> choice = among(instances(10, i -> weighted(i, i)));

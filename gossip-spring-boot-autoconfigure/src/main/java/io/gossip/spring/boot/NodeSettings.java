@@ -192,7 +192,7 @@ record NodeSettings(
         if (properties.zone() != null) {
             tags.put(ZONE, properties.zone());
         } else if (loadBalancerZone != null && !loadBalancerZone.isBlank()) {
-            tags.putIfAbsent(ZONE, loadBalancerZone);
+            tags.putIfAbsent(ZONE, loadBalancerZone.strip());
         }
         return ServiceTags.toTags(List.of(), tags);
     }

@@ -73,7 +73,7 @@ class RoutingIT {
                         "--gossip.loadbalancer.zone-overload=1.5",
                         "--gossip.loadbalancer.key-headers.billing=Customer",
                         "--spring.grpc.client.channel.first.target=gossip:///billing",
-                        "--spring.grpc.client.channel.first.default.load-balancing-policy=pick_first");
+                        "--spring.grpc.client.channel.first.default.loadBalancingPolicy=pick_first");
         node = shop.getBean(GossipNode.class);
         for (String name : List.of("a1", "a2", "b1", "b2")) {
             members.put(

@@ -57,7 +57,7 @@ record ChannelRoutes(
         Predicate<ServiceInstance> reachable = owners.stream()
                 .filter(any -> states.apply(any) != ConnectivityState.TRANSIENT_FAILURE)
                 .collect(Collectors.toSet())::contains;
-        Rendezvous<ServiceInstance> byKey = Keys.owners(owners);
+        Rendezvous<ServiceInstance> byKey = Keys.owners(owners, addresses.keySet());
         return metadata -> {
             String key = channel.keyOf(metadata);
             ServiceInstance owner = key == null ? null : byKey.owner(key, reachable);

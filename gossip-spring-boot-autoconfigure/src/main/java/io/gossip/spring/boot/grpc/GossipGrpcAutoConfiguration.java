@@ -20,6 +20,9 @@ import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.SearchStrategy;
+import org.springframework.boot.context.properties.bind.Bindable;
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 import org.springframework.cloud.client.ConditionalOnDiscoveryEnabled;
 import org.springframework.cloud.client.discovery.DiscoveryClient;
 import org.springframework.context.annotation.Bean;
@@ -77,15 +80,12 @@ public final class GossipGrpcAutoConfiguration {
                 GossipNameResolverProvider provider, GossipProperties properties, Environment environment) {
             return (target, channel) -> {
                 channel.setNameResolverArg(GossipNameResolverProvider.OWNER, provider);
-                // The target may be the name of a channel in Spring Boot's properties. A policy that is set there
-                // stays.
-                String settings = "spring.grpc.client.channel." + target;
-                if (provider.isRouted(environment
-                                .getProperty(settings + ".target", target)
-                                .strip())
-                        && environment
-                                .getProperty(settings + ".default.load-balancing-policy", "round_robin")
-                                .equals("round_robin")) {
+                // The target may be the name of a channel in Spring Boot's properties. Others get the settings of
+                // "default".
+                String named = target.contains(":") ? "default" : target;
+                String address = target.contains(":") ? target : setting(environment, named, "target", target);
+                String policy = setting(environment, named, "default.load-balancing-policy", "round_robin");
+                if (provider.isRouted(address) && policy.equals("round_robin")) {
                     channel.defaultLoadBalancingPolicy(RoutingPolicy.NAME);
                 }
                 if (properties.loadbalancer().learnFromCalls()) {
@@ -93,6 +93,14 @@ public final class GossipGrpcAutoConfiguration {
                     channel.setNameResolverArg(ChannelCalls.KEY, calls).intercept(calls);
                 }
             };
+        }
+
+        private static String setting(Environment environment, String channel, String name, String otherwise) {
+            var property = ConfigurationPropertyName.adapt("spring.grpc.client.channel." + channel + "." + name, '.');
+            return Binder.get(environment)
+                    .bind(property, Bindable.of(String.class))
+                    .map(String::strip)
+                    .orElseGet(() -> otherwise);
         }
     }
 

@@ -45,9 +45,10 @@ public final class GossipLoadBalancerAutoConfiguration {
     @Bean
     @ConditionalOnMissingBean
     LoadBalancerZoneConfig zoneConfig(GossipNode node, Environment environment) {
-        String ownZone = environment.getProperty("spring.cloud.loadbalancer.zone");
+        String ownZone =
+                environment.getProperty("spring.cloud.loadbalancer.zone", "").strip();
         return new LoadBalancerZoneConfig(
-                ownZone != null ? ownZone : node.serf().self().tags().get("zone"));
+                !ownZone.isEmpty() ? ownZone : node.serf().self().tags().get("zone"));
     }
 
     @Bean

@@ -139,6 +139,28 @@ class RoutingTest {
     }
 
     @Test
+    void aHeavyUnhealthyOwnerIsNoMajorityInAWeightedList() {
+        runner.withPropertyValues(BY_KEY, "spring.cloud.loadbalancer.configurations=weighted")
+                .run(started -> {
+                    context = started;
+                    offer("", in("a"), in("a"), in("a"), Map.of("weight", "4", SelfReport.UNHEALTHY, "true"));
+
+                    assertThat(KEYS.stream().map(this::choose))
+                            .containsOnly(1, 2, 3)
+                            .isEqualTo(owners());
+                });
+    }
+
+    @Test
+    void aBlankZoneOfSpringCloudCountsAsNone() {
+        with("spring.cloud.loadbalancer.zone= ", () -> {
+            offer("", in("a"), in("b"));
+
+            assertThat(choices()).containsOnly(1);
+        });
+    }
+
+    @Test
     void aHintSelectsTheInstancesAndTheKeyOneOfThem() {
         with(BY_KEY, () -> {
             Map<String, String> canary = Map.of("hint", "new", SelfReport.HINTED_ONLY, "true");

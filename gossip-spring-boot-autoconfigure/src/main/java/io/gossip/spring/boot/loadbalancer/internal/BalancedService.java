@@ -114,6 +114,11 @@ public final class BalancedService {
         return moved && (zones.isBounded() || keyOf(request) != null);
     }
 
+    /** The instances that the members offer; the same object until they change. */
+    public List<ServiceInstance> listed() {
+        return members.get();
+    }
+
     /** The ranking that ignores sickness. */
     public Ranking alive() {
         return alive;

@@ -3,6 +3,7 @@ package io.gossip.spring.boot.loadbalancer.internal;
 import io.gossip.discovery.internal.Rendezvous;
 import io.gossip.discovery.internal.Rendezvous.Candidate;
 import io.gossip.spring.boot.discovery.PreferredInstances;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -41,9 +42,11 @@ public final class Keys {
     }
 
     /** Prepares the choice among instances of any registry. One without an id is known by its address. */
-    public static Rendezvous<ServiceInstance> owners(List<ServiceInstance> instances) {
+    public static Rendezvous<ServiceInstance> owners(
+            List<ServiceInstance> instances, Collection<? extends ServiceInstance> ofService) {
         return new Rendezvous<>(
                 instances,
+                ofService,
                 any -> new Candidate(
                         Objects.requireNonNullElseGet(
                                 any.getInstanceId(),

@@ -74,7 +74,7 @@ public final class RankingLoadBalancer implements ReactorServiceInstanceLoadBala
     private final Supplier<Turns> turns;
     private final Supplier<Moves> moves;
     private final Supplier<ZoneTurns> zoneTurns;
-    private final ListCache<Rendezvous<ServiceInstance>> owners = new ListCache<>(Keys::owners);
+    private final ListCache<Rendezvous<ServiceInstance>> owners;
 
     /**
      * @param counter returns the number of the next turn
@@ -89,6 +89,7 @@ public final class RankingLoadBalancer implements ReactorServiceInstanceLoadBala
         this.service = service;
         this.suppliers = new SupplierChain(chain);
         this.hints = hints;
+        this.owners = new ListCache<>(offered -> Keys.owners(offered, service.listed()));
         this.connectivity = connectivity;
         this.turns = SingletonSupplier.of(() -> turns(counter));
         this.moves = SingletonSupplier.of(() -> new Moves(service, turns(new AtomicInteger()::getAndIncrement)));
@@ -163,7 +164,8 @@ public final class RankingLoadBalancer implements ReactorServiceInstanceLoadBala
 
     /** The owner of a key, or its first substitute that the call can go to. */
     private Mono<ServiceInstance> owner(String key, List<ServiceInstance> offered, Request request, Ranking ranking) {
-        ServiceInstance owner = owners.of(offered).owner(key, any -> !ranking.rulesOut(any));
+        ServiceInstance owner =
+                owners.of(offered, System.identityHashCode(service.listed())).owner(key, any -> !ranking.rulesOut(any));
         return owner != null
                 ? Mono.just(owner)
                 : suppliers.best(offered, request, ranking).map(best -> oneOf(best, request));
@@ -174,7 +176,7 @@ public final class RankingLoadBalancer implements ReactorServiceInstanceLoadBala
         String key = service.keyOf(request);
         return key == null
                 ? moves.get().next(left)
-                : Objects.requireNonNull(Keys.owners(left).owner(key));
+                : Objects.requireNonNull(Keys.owners(left, service.listed()).owner(key));
     }
 
     /** Instances that a hint or a filter selects may get other kinds of calls than the rest. */

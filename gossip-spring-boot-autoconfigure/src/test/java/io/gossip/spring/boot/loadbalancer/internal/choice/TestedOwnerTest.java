@@ -15,7 +15,7 @@ class TestedOwnerTest {
         Balancer balancer = new Balancer(4);
         balancer.hosts.accepting.addAll(List.of(1, 2, 3));
         var withoutTheFourth =
-                Keys.owners(Stream.of(1, 2, 3).map(FakeHosts::instance).toList());
+                Keys.owners(Stream.of(1, 2, 3).map(FakeHosts::instance).toList(), List.of());
 
         for (int key = 0; key < 40; key++) {
             balancer.headers.set(FakeHosts.KEY_HEADER, "" + key);
