@@ -58,9 +58,8 @@ public final class Rendezvous<T> {
         }
     }
 
-    // Factors of a weight. Each is so small that no draw and no weight makes up for it, so they rank the instances as
-    // the load balancer
-    // does: those without weight come before the unhealthy ones, and these before the suspected ones.
+    // Factors of a weight, each too small for any draw or weight to make up for it. So instances without weight come
+    // before the unhealthy ones, and these before the suspected ones, as for calls without a key.
     private static final double WITHOUT_WEIGHT = 0x1p-128;
     private static final double UNHEALTHY = 0x1p-256;
     private static final double SUSPECTED = 0x1p-512;

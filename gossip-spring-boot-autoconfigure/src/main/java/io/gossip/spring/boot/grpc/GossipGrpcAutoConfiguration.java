@@ -80,8 +80,8 @@ public final class GossipGrpcAutoConfiguration {
                 GossipNameResolverProvider provider, GossipProperties properties, Environment environment) {
             return (target, channel) -> {
                 channel.setNameResolverArg(GossipNameResolverProvider.OWNER, provider);
-                // The target may be the name of a channel in Spring Boot's properties. Others get the settings of
-                // "default".
+                // A target is either the name of a channel in Spring Boot's properties, or an address, which gets the
+                // settings of the channel "default".
                 String named = target.contains(":") ? "default" : target;
                 String address = target.contains(":") ? target : setting(environment, named, "target", target);
                 String policy = setting(environment, named, "default.load-balancing-policy", "round_robin");

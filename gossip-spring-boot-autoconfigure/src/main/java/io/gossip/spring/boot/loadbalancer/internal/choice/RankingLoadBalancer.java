@@ -53,7 +53,7 @@ import reactor.core.publisher.Mono;
  *
  * <p>If the load of zones is bounded, the zones take {@linkplain ZoneTurns turns} first. A call with a key takes no turn,
  * but goes to the {@linkplain Keys owner} of the key. The second rule does not apply to it, because each caller has its
- * own opinion of who is unwell.
+ * own opinion of which instances are unwell.
  */
 @SuppressWarnings("rawtypes") // as Spring Cloud declares Request
 public final class RankingLoadBalancer implements ReactorServiceInstanceLoadBalancer {
