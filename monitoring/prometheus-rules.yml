@@ -115,3 +115,19 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} avoids {{ $value }} instances of {{ $labels.target }} as {{ $labels.reason }}"
           description: The log and the endpoint gossip of the caller name them. Look at their logs, and at what they depend on.
+      - alert: GossipImportStale
+        expr: gossip_import_age_seconds > 30
+        for: 1m
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ $labels.instance }} does not hear from the cluster {{ $labels.import }}"
+          description: The log of this agent has the reason. If no agent hears from that cluster, its instances are withdrawn after an hour.
+      - alert: GossipFailover
+        expr: rate(gossip_loadbalancer_fallback_total[2m]) > 0
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ $labels.instance }} calls {{ $labels.fallback }} in place of {{ $labels.target }}"
+          description: The service has no usable instance in this cluster. The cluster page shows why.

@@ -1,4 +1,4 @@
-package io.gossip.spring.boot.app;
+package io.gossip.testing;
 
 import java.io.IOException;
 import java.net.InetAddress;

@@ -55,6 +55,7 @@ record GossipProperty(String name, Kind kind, boolean isUsed) {
             ignored("gossip.loadbalancer.use-weights", Kind.VALUE),
             ignored("gossip.loadbalancer.zone-overload", Kind.VALUE),
             ignored("gossip.loadbalancer.key-headers", Kind.MAP),
+            ignored("gossip.loadbalancer.fallbacks", Kind.MAP),
             ignored("gossip.registration.drain-delay", Kind.VALUE),
             ignored("gossip.registration.initial-status", Kind.VALUE),
             ignored("gossip.registration.health", Kind.VALUE),

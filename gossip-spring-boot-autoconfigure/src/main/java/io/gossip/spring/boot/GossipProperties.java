@@ -637,6 +637,8 @@ public record GossipProperties(
      *     average, such as 1.25. Further calls go to other zones. By default calls stay while their zone has an instance.
      * @param keyHeaders For each name of a service, the header or gRPC metadata with the key of a call. Calls with the same
      *     key go to the same instance.
+     * @param fallbacks For each name of a service, another service that gets its calls while it has no usable instance,
+     *     such as one that an agent imports from another cluster.
      */
     public record Loadbalancer(
             @DefaultValue("true") boolean avoidSuspected,
@@ -646,7 +648,8 @@ public record GossipProperties(
             @DefaultValue("false") boolean useWeights,
             @DefaultValue List<String> avoidSickExcept,
             @Nullable Double zoneOverload,
-            @DefaultValue Map<String, String> keyHeaders) {
+            @DefaultValue Map<String, String> keyHeaders,
+            @DefaultValue Map<String, String> fallbacks) {
 
         /**
          * Creates the settings.
@@ -659,17 +662,24 @@ public record GossipProperties(
          * @param avoidSickExcept see above
          * @param zoneOverload see above
          * @param keyHeaders see above
+         * @param fallbacks see above
          */
         @ConstructorBinding
         public Loadbalancer {
             avoidSickExcept = texts(avoidSickExcept);
-            keyHeaders = new LinkedHashMap<>(keyHeaders);
-            keyHeaders.replaceAll((service, header) -> text(header));
-            keyHeaders.values().removeIf(String::isEmpty);
+            keyHeaders = withoutEmptyValues(keyHeaders);
+            fallbacks = withoutEmptyValues(fallbacks);
+        }
+
+        private static Map<String, String> withoutEmptyValues(Map<String, String> byService) {
+            Map<String, String> texts = new LinkedHashMap<>(byService);
+            texts.replaceAll((service, value) -> text(value));
+            texts.values().removeIf(String::isEmpty);
+            return texts;
         }
 
         /**
-         * Settings that prefer the own zone strictly, and route no call by its key. Kept for compatibility.
+         * Settings that prefer the own zone strictly, route no call by its key, and have no fallbacks. Kept for compatibility.
          *
          * @param avoidSuspected see above
          * @param learnFromCalls see above
@@ -685,7 +695,16 @@ public record GossipProperties(
                 boolean avoidSick,
                 boolean useWeights,
                 List<String> avoidSickExcept) {
-            this(avoidSuspected, learnFromCalls, retryRefused, avoidSick, useWeights, avoidSickExcept, null, Map.of());
+            this(
+                    avoidSuspected,
+                    learnFromCalls,
+                    retryRefused,
+                    avoidSick,
+                    useWeights,
+                    avoidSickExcept,
+                    null,
+                    Map.of(),
+                    Map.of());
         }
 
         /**

@@ -80,6 +80,14 @@ final class PropertyRules {
                         "the name of one header: letters, digits, '-', '_' and '.', and not ending in -bin");
             }
         });
+        settings.fallbacks().forEach((service, fallback) -> {
+            if (fallback.equalsIgnoreCase(service) || !fallback.matches("[^\\s,/]+")) {
+                throw new ConfigurationException(
+                        "gossip.loadbalancer.fallbacks." + service,
+                        "'" + fallback + "'",
+                        "the name of one other service, such as " + service + "-west");
+            }
+        });
     }
 
     /** Rejects a host that other members could not call. */

@@ -6,7 +6,7 @@ import io.gossip.Gossip;
 import io.gossip.GossipNode;
 import io.gossip.runtime.ConfigurationException;
 import io.gossip.serf.Serf;
-import io.gossip.spring.boot.app.FreePorts;
+import io.gossip.testing.FreePorts;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;

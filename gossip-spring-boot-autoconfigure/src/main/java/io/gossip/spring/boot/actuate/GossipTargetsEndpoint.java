@@ -4,6 +4,7 @@ import io.gossip.discovery.ServiceInstance;
 import io.gossip.discovery.ServiceRegistration;
 import io.gossip.runtime.ConfigurationException;
 import io.gossip.spring.boot.actuate.MonitoredInstances.Monitored;
+import io.gossip.spring.boot.internal.ImportedService;
 import io.gossip.wire.Address;
 import java.util.ArrayList;
 import java.util.List;
@@ -43,13 +44,15 @@ final class GossipTargetsEndpoint {
     /**
      * One group for each instance. Prometheus does not accept the actuator's own media type.
      *
-     * @param service the name of a service, in any case; null for all
+     * @param service the name of a service, in any case; null for all but those of other clusters, which have their own Prometheus
      */
     @ReadOperation(produces = "application/json")
     public TargetGroups targets(@Nullable String service) {
         TargetGroups groups = new TargetGroups();
         for (Monitored monitored : instances.current()) {
-            if (service == null || service.equalsIgnoreCase(monitored.instance().service())) {
+            if (service == null
+                    ? !ImportedService.isImported(monitored.instance())
+                    : service.equalsIgnoreCase(monitored.instance().service())) {
                 groups.add(new TreeMap<>(
                         Map.of("targets", List.of(address(monitored.instance())), "labels", labels(monitored))));
             }

@@ -2,23 +2,28 @@ package io.gossip.spring.boot.actuate;
 
 import io.gossip.GossipNode;
 import io.gossip.coordinate.Coordinate;
+import io.gossip.discovery.Catalog;
+import io.gossip.discovery.internal.ProxiedInstances;
 import io.gossip.serf.Member;
 import io.gossip.serf.MemberStatus;
 import io.gossip.serf.MemberView;
 import io.gossip.serf.Serf;
 import io.gossip.spring.boot.actuate.GossipEndpoint.ClusterDescriptor;
 import io.gossip.spring.boot.internal.AvoidedInstances;
+import io.gossip.spring.boot.internal.ImportedService;
 import io.gossip.spring.boot.internal.OverloadedZones;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.actuate.endpoint.OperationResponseBody;
 
@@ -68,7 +73,19 @@ final class PageState {
                 node.certificate()
                         .map(own -> CertificateDescriptor.of(own, node.certificateWarnings()))
                         .orElse(null),
-                zones.all());
+                zones.all(),
+                imports());
+    }
+
+    private List<ImportDescriptor> imports() {
+        Map<String, List<ImportedService>> byService = new ProxiedInstances(serf)
+                .byMember().values().stream()
+                        .flatMap(List::stream)
+                        .flatMap(entry -> ImportedService.of(entry).stream())
+                        .collect(Collectors.groupingBy(ImportedService::service, TreeMap::new, Collectors.toList()));
+        return byService.values().stream()
+                .map(agents -> ImportDescriptor.of(agents, node.catalog().current()))
+                .toList();
     }
 
     private synchronized void askMembers() {
@@ -129,6 +146,7 @@ final class PageState {
      * @param expectedMembers how many members the cluster should have; null if that is unknown
      * @param certificate the certificate of this node; null if it has none
      * @param overloadedZones where calls that stay in their zone give instances more than twice the average
+     * @param imports the services of other clusters
      */
     record StateDescriptor(
             Instant time,
@@ -138,8 +156,44 @@ final class PageState {
             @Nullable NewsDescriptor news,
             @Nullable Integer expectedMembers,
             @Nullable CertificateDescriptor certificate,
-            List<OverloadedZones.Overload> overloadedZones)
+            List<OverloadedZones.Overload> overloadedZones,
+            List<ImportDescriptor> imports)
             implements OperationResponseBody {}
+
+    /**
+     * An imported service.
+     *
+     * @param agents how many agents import it
+     * @param linked how many of them hear from the other cluster
+     * @param confirmed when the list was last known to be right; null while an agent is linked, and if none has a list
+     */
+    record ImportDescriptor(
+            String service,
+            String cluster,
+            long instances,
+            int agents,
+            long linked,
+            @Nullable Instant confirmed) {
+
+        static ImportDescriptor of(List<ImportedService> agents, Catalog catalog) {
+            ImportedService newest =
+                    Collections.max(agents, Comparator.comparingLong(ImportedService::confirmedMillis));
+            long linked = agents.stream()
+                    .filter(agent -> agent.confirmedMillis() == ImportedService.LINKED)
+                    .count();
+            return new ImportDescriptor(
+                    newest.service(),
+                    newest.cluster(),
+                    catalog.instances(newest.service()).stream()
+                            .filter(ImportedService::isImported)
+                            .count(),
+                    agents.size(),
+                    linked,
+                    linked > 0 || newest.confirmedMillis() <= 0
+                            ? null
+                            : Instant.ofEpochMilli(newest.confirmedMillis()));
+        }
+    }
 
     /** Whose certificate it is, when it is valid, and what is wrong with it or with its renewal. */
     record CertificateDescriptor(String subject, Instant from, Instant until, List<String> warnings) {

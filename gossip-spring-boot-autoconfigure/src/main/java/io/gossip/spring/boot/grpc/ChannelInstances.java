@@ -4,6 +4,7 @@ import io.gossip.spring.boot.GossipProperties;
 import io.gossip.spring.boot.discovery.PreferredInstances;
 import io.gossip.spring.boot.internal.Outcome;
 import io.gossip.spring.boot.loadbalancer.internal.BalancedService;
+import io.gossip.spring.boot.loadbalancer.internal.Failover;
 import io.gossip.spring.boot.loadbalancer.internal.InstanceAddress;
 import io.gossip.spring.boot.loadbalancer.internal.Keys;
 import io.gossip.spring.boot.loadbalancer.internal.Zones;
@@ -58,6 +59,7 @@ final class ChannelInstances {
     private volatile Map<SocketAddress, ServiceInstance> byAddress = Map.of();
     private volatile Set<InstanceAddress> leftOut = Set.of();
     private volatile boolean spreading;
+    private volatile @Nullable Failover failover;
 
     ChannelInstances(String service, GossipProperties.Loadbalancer settings, Zones zones, LongSupplier nanoTime) {
         this.judge = new Judge<>(nanoTime, () -> ThreadLocalRandom.current().nextDouble());
@@ -90,6 +92,11 @@ final class ChannelInstances {
         this.addresses = addresses;
         all = List.copyOf(addresses.keySet());
         byAddress = index;
+    }
+
+    /** @param failover counts the calls while the instances are those of the fallback; null otherwise */
+    void countCallsIn(@Nullable Failover failover) {
+        this.failover = failover;
     }
 
     Choice choose() {
@@ -128,6 +135,10 @@ final class ChannelInstances {
             return;
         }
         zones().called(instance);
+        Failover counter = failover;
+        if (counter != null) {
+            counter.countCall();
+        }
         if (keyOf(headers) != null) {
             return;
         }

@@ -7,14 +7,20 @@ import io.gossip.spring.boot.GossipAutoConfiguration;
 import io.gossip.spring.boot.GossipProperties;
 import io.gossip.spring.boot.discovery.GossipDiscoveryClient;
 import io.gossip.spring.boot.internal.ServedCalls;
+import io.gossip.spring.boot.internal.SpringTests;
+import io.gossip.spring.boot.loadbalancer.internal.ConnectionTests;
+import io.gossip.spring.boot.loadbalancer.internal.Failover;
+import io.gossip.spring.boot.loadbalancer.internal.Failovers;
+import io.gossip.spring.boot.loadbalancer.internal.RoutingConfiguration;
 import io.gossip.spring.boot.loadbalancer.internal.ZonesByService;
-import io.gossip.spring.boot.loadbalancer.internal.ZonesConfiguration;
 import io.gossip.spring.boot.registry.GossipRegistration;
 import io.gossip.spring.boot.registry.GossipServiceRegistry;
 import io.gossip.spring.boot.registry.GossipServiceRegistryAutoConfiguration;
 import io.grpc.ManagedChannelBuilder;
 import io.grpc.NameResolverProvider;
 import io.grpc.ServerBuilder;
+import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
@@ -42,7 +48,7 @@ public final class GossipGrpcAutoConfiguration {
     /** For all gRPC clients, with or without Spring gRPC. */
     @Configuration(proxyBeanMethods = false)
     @ConditionalOnDiscoveryEnabled
-    @Import(ZonesConfiguration.class)
+    @Import(RoutingConfiguration.class)
     static class Client {
 
         @Bean
@@ -51,7 +57,9 @@ public final class GossipGrpcAutoConfiguration {
                 ObjectProvider<ServiceCatalog> catalog,
                 ObjectProvider<GossipProperties> properties,
                 ObjectProvider<ZonesByService> zones,
-                ObjectProvider<Serf> serf) {
+                ObjectProvider<Failovers> failovers,
+                ObjectProvider<Serf> serf,
+                BeanFactory beans) {
             return new GossipNameResolverProvider(
                     () -> client.getIfAvailable(() -> new GossipDiscoveryClient(catalog.getObject())),
                     () -> properties.getObject().loadbalancer(),
@@ -60,12 +68,22 @@ public final class GossipGrpcAutoConfiguration {
                         return zones.getObject()
                                 .of(service, () -> node.self().tags().get("zone"));
                     },
+                    service -> fallback(failovers.getObject().of(service), beans),
                     member -> {
                         if (properties.getObject().loadbalancer().learnFromCalls()) {
                             serf.getObject().probeNow(member);
                         }
                     },
                     System::nanoTime);
+        }
+
+        private static @Nullable ChannelFailover fallback(@Nullable Failover failover, BeanFactory beans) {
+            if (failover == null) {
+                return null;
+            }
+            ConnectionTests tests = new ConnectionTests(SpringTests.isTest(beans));
+            return new ChannelFailover(
+                    failover, address -> tests.test(address).join() == ConnectionTests.Result.REFUSED);
         }
     }
 

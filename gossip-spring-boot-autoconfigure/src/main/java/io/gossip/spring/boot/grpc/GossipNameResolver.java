@@ -2,6 +2,7 @@ package io.gossip.spring.boot.grpc;
 
 import io.gossip.spring.boot.discovery.GossipServiceInstance;
 import io.gossip.spring.boot.internal.SelfReport;
+import io.gossip.spring.boot.loadbalancer.internal.Failover;
 import io.grpc.Attributes;
 import io.grpc.EquivalentAddressGroup;
 import io.grpc.NameResolver;
@@ -27,13 +28,15 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.springframework.cloud.client.ServiceInstance;
 import org.springframework.cloud.client.discovery.DiscoveryClient;
+import org.springframework.util.function.SingletonSupplier;
 
 /**
  * Resolves the addresses of one service for one gRPC channel, initially and whenever a service has changed.
  *
  * <p>The port is read from the instance's metadata {@value #PORT}. Instances without it are not called, because their
  * own port may be that of a web server. Instances that take only calls with a hint are never called, because a
- * channel has none. {@link ChannelInstances} chooses among the rest.
+ * channel has none. {@link ChannelInstances} chooses among the rest, or among those of the {@linkplain
+ * ChannelFailover fallback}.
  *
  * <p>Instances are looked up on a thread that may block, because other registries and DNS may block. Everything else
  * runs in the channel's synchronization context.
@@ -91,6 +94,7 @@ final class GossipNameResolver extends NameResolver {
     private final String service;
     private final DiscoveryClient client;
     private final ChannelInstances instances;
+    private final @Nullable ChannelFailover fallback;
     private final Consumer<String> probe;
     private final SynchronizationContext channel;
     private final Executor blocking;
@@ -107,6 +111,10 @@ final class GossipNameResolver extends NameResolver {
     private @Nullable Object reported;
 
     private SynchronizationContext.@Nullable ScheduledHandle trial;
+    private SynchronizationContext.@Nullable ScheduledHandle recheck;
+
+    /** Whether a connection was lost, and the instances of the service itself have not passed a test since. */
+    private boolean doubts;
 
     /** The instances behind the addresses that gRPC has. */
     private List<ServiceInstance> given = List.of();
@@ -118,6 +126,7 @@ final class GossipNameResolver extends NameResolver {
      * @param service the name of the service, as registered
      * @param client looks up the instances
      * @param instances chooses among them
+     * @param fallback null if the service has none
      * @param probe probes the member with the given name
      * @param args the channel's threads, and the results of its calls if they are recorded
      * @param whenShutDown called when the channel needs no more addresses
@@ -127,6 +136,7 @@ final class GossipNameResolver extends NameResolver {
             String service,
             DiscoveryClient client,
             ChannelInstances instances,
+            @Nullable ChannelFailover fallback,
             Consumer<String> probe,
             Args args,
             Consumer<GossipNameResolver> whenShutDown) {
@@ -134,6 +144,7 @@ final class GossipNameResolver extends NameResolver {
         this.service = service;
         this.client = client;
         this.instances = instances;
+        this.fallback = fallback;
         this.probe = probe;
         this.args = args;
         this.channel = args.getSynchronizationContext();
@@ -165,6 +176,7 @@ final class GossipNameResolver extends NameResolver {
     @Override
     public void refresh() {
         reported = null;
+        doubts = true;
         List<String> suspects = given.stream()
                 .filter(GossipServiceInstance.class::isInstance)
                 .map(instance -> ((GossipServiceInstance) instance).member())
@@ -176,18 +188,40 @@ final class GossipNameResolver extends NameResolver {
 
     private void ask() {
         long question = ++asked;
+        boolean tests = doubts;
         blocking.execute(() -> {
-            Resolution answer = lookUp();
-            channel.execute(() -> answer(question, answer));
+            Resolution own = lookUp(service);
+            Resolution other = fallback == null || !own.certain ? null : fallbackIfBetter(fallback, own, tests);
+            channel.execute(() -> answer(question, other != null ? other : own, other != null));
         });
     }
 
-    private void answer(long question, Resolution answer) {
+    private @Nullable Resolution fallbackIfBetter(ChannelFailover rule, Resolution own, boolean tests) {
+        SingletonSupplier<Resolution> other =
+                SingletonSupplier.of(() -> lookUp(rule.failover().fallback()));
+        return rule.failsOver(own.instances, () -> other.obtain().instances, tests) ? other.obtain() : null;
+    }
+
+    /** Nothing announces that an instance accepts connections again, so a failover is checked at intervals. */
+    private void noteChoice(Failover failover, boolean ofFallback) {
+        failover.chose(ofFallback);
+        instances.countCallsIn(ofFallback ? failover : null);
+        doubts = ofFallback || (doubts && answered < asked);
+        if (failover.isOngoing() && (recheck == null || !recheck.isPending())) {
+            recheck = channel.schedule(
+                    this::ask, Failover.ENDS_AFTER.toNanos(), TimeUnit.NANOSECONDS, args.getScheduledExecutorService());
+        }
+    }
+
+    private void answer(long question, Resolution answer, boolean ofFallback) {
         // A slow lookup must not replace the result of a later one.
         if (listener == null || question <= answered) {
             return;
         }
         answered = question;
+        if (fallback != null && !answer.instances.isEmpty()) {
+            noteChoice(fallback.failover(), ofFallback);
+        }
         if (answer.addresses.hasValue()) {
             instances.list(answer.addresses.getValue());
             choose();
@@ -254,10 +288,13 @@ final class GossipNameResolver extends NameResolver {
         if (trial != null) {
             trial.cancel();
         }
+        if (recheck != null) {
+            recheck.cancel();
+        }
         whenShutDown.accept(this);
     }
 
-    private Resolution lookUp() {
+    private Resolution lookUp(String service) {
         List<ServiceInstance> all;
         try {
             all = client.getInstances(service);
@@ -279,10 +316,11 @@ final class GossipNameResolver extends NameResolver {
         List<ServiceInstance> callable = open.stream()
                 .filter(instance -> port(instance.getMetadata()) > 0)
                 .toList();
-        return new Resolution(addresses(callable), callable, true);
+        return new Resolution(addresses(service, callable), callable, true);
     }
 
-    private StatusOr<Map<ServiceInstance, EquivalentAddressGroup>> addresses(List<ServiceInstance> callable) {
+    private static StatusOr<Map<ServiceInstance, EquivalentAddressGroup>> addresses(
+            String service, List<ServiceInstance> callable) {
         Map<ServiceInstance, EquivalentAddressGroup> addresses = new LinkedHashMap<>();
         UnknownHostException unknownHost = null;
         for (ServiceInstance instance : callable) {
@@ -318,7 +356,7 @@ final class GossipNameResolver extends NameResolver {
     }
 
     /** The gRPC port, or 0 if there is none. The key's case is ignored, because people type these tags by hand. */
-    private static int port(@Nullable Map<String, String> metadata) {
+    static int port(@Nullable Map<String, String> metadata) {
         if (metadata == null) {
             return 0;
         }

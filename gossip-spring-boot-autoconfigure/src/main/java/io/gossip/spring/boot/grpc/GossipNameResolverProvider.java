@@ -48,6 +48,7 @@ final class GossipNameResolverProvider extends NameResolverProvider
     private final Supplier<DiscoveryClient> client;
     private final Supplier<GossipProperties.Loadbalancer> settings;
     private final Function<String, Zones> zones;
+    private final Function<String, @Nullable ChannelFailover> fallbacks;
     private final LoadBalancerProvider policy = new RoutingPolicy.Provider();
     private final LongSupplier nanoTime;
     private final Consumer<String> probe;
@@ -59,6 +60,7 @@ final class GossipNameResolverProvider extends NameResolverProvider
      * @param client supplies the discovery client when the first channel is built
      * @param settings what to avoid; evaluated for each channel
      * @param zones finds the zones of a service by its name in the log
+     * @param fallbacks finds the fallback of a service by the same name
      * @param probe probes the member with the given name, because it may be the one that has refused a connection
      * @param nanoTime the clock
      */
@@ -66,11 +68,13 @@ final class GossipNameResolverProvider extends NameResolverProvider
             Supplier<DiscoveryClient> client,
             Supplier<GossipProperties.Loadbalancer> settings,
             Function<String, Zones> zones,
+            Function<String, @Nullable ChannelFailover> fallbacks,
             Consumer<String> probe,
             LongSupplier nanoTime) {
         this.client = SingletonSupplier.of(client);
         this.settings = settings;
         this.zones = zones;
+        this.fallbacks = fallbacks;
         this.nanoTime = nanoTime;
         this.probe = probe;
     }
@@ -103,6 +107,7 @@ final class GossipNameResolverProvider extends NameResolverProvider
                 service,
                 client.get(),
                 instancesOf(service),
+                fallbacks.apply(service + BalancedService.GRPC),
                 probe,
                 args,
                 resolvers::remove);

@@ -5,6 +5,7 @@ import io.gossip.spring.boot.internal.Outcome;
 import io.gossip.spring.boot.loadbalancer.internal.Attempts;
 import io.gossip.spring.boot.loadbalancer.internal.BalancedService;
 import io.gossip.spring.boot.loadbalancer.internal.Connectivity;
+import io.gossip.spring.boot.loadbalancer.internal.Fallback;
 import io.gossip.spring.boot.loadbalancer.internal.InstanceAddress;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
@@ -37,13 +38,16 @@ final class CallResults implements LoadBalancerLifecycle<Object, Object, Service
     private static final Pattern STREAM = Pattern.compile(
             "event-stream|ndjson|jsonl|json-seq|stream\\+|x-mixed-replace|grpc", Pattern.CASE_INSENSITIVE);
 
-    private final BalancedService service;
+    private final BalancedService own;
+    private final @Nullable Fallback fallback;
     private final Connectivity connectivity;
     private final Consumer<String> probe;
 
     /** @param probe probes the member with the given name */
-    CallResults(BalancedService service, Connectivity connectivity, Consumer<String> probe) {
-        this.service = service;
+    CallResults(
+            BalancedService service, @Nullable Fallback fallback, Connectivity connectivity, Consumer<String> probe) {
+        this.own = service;
+        this.fallback = fallback;
         this.connectivity = connectivity;
         this.probe = probe;
     }
@@ -55,6 +59,7 @@ final class CallResults implements LoadBalancerLifecycle<Object, Object, Service
     public void onStartRequest(Request<Object> request, Response<ServiceInstance> chosen) {
         ServiceInstance instance = chosen.getServer();
         if (instance != null) {
+            BalancedService service = serviceOf(instance);
             connectivity.called(service.asListed(instance));
             // A key whose calls fail or are slow would do so at any instance, so it must not speak against its owner.
             if (service.keyOf(request) == null) {
@@ -89,8 +94,12 @@ final class CallResults implements LoadBalancerLifecycle<Object, Object, Service
                 || attempts == null
                 || isStream(call.getClientResponse())
                 || !attempts.awaitBody(request)) {
-            service.ended(request, outcome);
+            serviceOf(instance).ended(request, outcome);
         }
+    }
+
+    private BalancedService serviceOf(ServiceInstance instance) {
+        return fallback != null && fallback.has(instance) ? fallback.service() : own;
     }
 
     @SuppressWarnings("FutureReturnValueIgnored") // it records its result, and cannot fail
@@ -102,7 +111,7 @@ final class CallResults implements LoadBalancerLifecycle<Object, Object, Service
         if (failure == CallFailure.REFUSED) {
             connectivity.confirmRefusal(instance);
         }
-        if (service.asListed(instance) instanceof GossipServiceInstance ours) {
+        if (serviceOf(instance).asListed(instance) instanceof GossipServiceInstance ours) {
             probe.accept(ours.member());
         }
     }

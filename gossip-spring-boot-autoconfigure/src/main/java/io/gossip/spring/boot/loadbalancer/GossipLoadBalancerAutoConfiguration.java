@@ -9,8 +9,8 @@ import io.gossip.spring.boot.internal.SpringTests;
 import io.gossip.spring.boot.loadbalancer.internal.BalancedServices;
 import io.gossip.spring.boot.loadbalancer.internal.ConnectionTests;
 import io.gossip.spring.boot.loadbalancer.internal.Connectivity;
+import io.gossip.spring.boot.loadbalancer.internal.RoutingConfiguration;
 import io.gossip.spring.boot.loadbalancer.internal.ZonesByService;
-import io.gossip.spring.boot.loadbalancer.internal.ZonesConfiguration;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
@@ -39,7 +39,7 @@ import org.springframework.core.env.Environment;
 @ConditionalOnBean(GossipNode.class)
 @ConditionalOnBooleanProperty(name = "spring.cloud.loadbalancer.enabled", matchIfMissing = true)
 @LoadBalancerClients(defaultConfiguration = GossipLoadBalancerClientConfiguration.class)
-@Import(ZonesConfiguration.class)
+@Import(RoutingConfiguration.class)
 public final class GossipLoadBalancerAutoConfiguration {
 
     @Bean

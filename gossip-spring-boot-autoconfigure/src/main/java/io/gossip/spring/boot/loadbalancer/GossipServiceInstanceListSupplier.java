@@ -26,8 +26,13 @@ public final class GossipServiceInstanceListSupplier implements ServiceInstanceL
      * @param registries the registries to read from
      */
     public GossipServiceInstanceListSupplier(String serviceId, Registries registries) {
+        this(serviceId, serviceId, registries);
+    }
+
+    /** @param listedAs the name under which the registries list the instances */
+    GossipServiceInstanceListSupplier(String serviceId, String listedAs, Registries registries) {
         this.serviceId = serviceId;
-        this.instances = UnionReactiveDiscoveryClient.instances(registries, serviceId);
+        this.instances = UnionReactiveDiscoveryClient.instances(registries, listedAs);
     }
 
     /**

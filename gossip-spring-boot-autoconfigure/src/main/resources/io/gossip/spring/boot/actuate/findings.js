@@ -10,7 +10,7 @@ const COMPARE_CERTIFICATES = "Compare gossip.ssl.bundle: all nodes need a valid 
 const MERGED = "Two clusters that did not know each other have merged"; // how the warning of serf/Mergers begins
 
 /* Returns {level, title, cause, advice} for each problem, the most important one first. */
-export function findings({ now, self, members, present, history, views, expectedMembers, certificate, avoided, overloadedZones }) {
+export function findings({ now, self, members, present, history, views, expectedMembers, certificate, avoided, overloadedZones, imports }) {
   const found = [];
   const add = (level, title, cause, advice) => found.push({ level, title, cause, advice });
   const isMerger = ({ text }) => text.startsWith(MERGED), warnings = (self.warnings ?? []).filter(warning => !isMerger(warning));
@@ -95,6 +95,12 @@ export function findings({ now, self, members, present, history, views, expected
     add("warn", "The instances of " + service + " in the zone " + zone + " get " + factor + " times the average of the calls from this service",
       "Calls stay in their zone, and this zone has few instances for its callers.",
       "Set gossip.loadbalancer.zone-overload, for instance to 1.25, or start more instances in that zone.");
+  }
+
+  const unheard = new Set((imports ?? []).filter(({ linked }) => linked === 0).map(({ cluster }) => cluster));
+  for (const cluster of [...unheard].slice(0, 10)) {
+    add("warn", "No agent hears from the cluster " + cluster + ", so its imported instances may be out of date",
+      "The link is down, its exporting agents are down, or a password or certificate is wrong.", "Look at the log of an importing agent.");
   }
 
   const differing = views.filter(view => view.answered && !view.agrees);

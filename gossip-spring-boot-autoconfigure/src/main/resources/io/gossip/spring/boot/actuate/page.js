@@ -38,10 +38,10 @@ async function ask() {
 }
 
 /* Any field may be missing. Adds the instances, zone and host of each member, and how it sees the cluster. */
-function complete({ time, cluster = {}, views = [], roundTrips, news, expectedMembers, certificate, overloadedZones }) {
+function complete({ time, cluster = {}, views = [], roundTrips, news, expectedMembers, certificate, overloadedZones, imports = [] }) {
   const { self = {}, members = [], services = {}, history = [], avoided = [] } = cluster;
   const viewOf = new Map(views.map(view => [view.member, view])), instancesOf = new Map(members.map(member => [member.name, []]));
-  const guests = []; // Eureka clients, which are no members
+  const guests = []; // Eureka clients and imported instances, which are no members
   for (const [service, list] of Object.entries(services)) {
     for (const instance of list) {
       const listed = { ...instance, service };
@@ -60,7 +60,7 @@ function complete({ time, cluster = {}, views = [], roundTrips, news, expectedMe
   const others = present.filter(member => member.name !== self.name && member.view).map(member => member.view);
   const agreeing = others.filter(view => view.agrees).length + 1, now = time ? Date.parse(time) : Date.now();
   return { now, self, members, guests, present, history, views: others, agreeing, roundTrips, news, expectedMembers, certificate, avoided,
-    overloadedZones };
+    overloadedZones, imports };
 }
 
 function show() {
@@ -72,6 +72,7 @@ function show() {
   showMembers(state, words.length > 0, matches);
   showRoundTrips(state);
   showViews(state);
+  showImports(state);
   showHistory(state, matches);
   showNode(state);
   $("cluster").hidden = false;
@@ -207,6 +208,16 @@ function showViews({ present, views, agreeing, news }) {
     silent.length > 0 && line("off", sentence(silent, "did", "did") + " not answer"),
     unasked > 0 && line("off", unasked + " not asked: they joined just now, or run Go"),
     news && line("ok", "The last change, of " + news.member + ", reached all after " + duration(news.millis)));
+}
+
+function showImports({ now, imports }) {
+  $("imports").parentElement.hidden = imports.length === 0;
+  fill("imports", ...imports.map(({ service, cluster, instances, agents, linked, confirmed }) => {
+    const age = linked > 0 ? "up to date, through " + linked + " of " + agents + (agents === 1 ? " agent" : " agents")
+      : confirmed ? "stale, last confirmed " + ago(now - Date.parse(confirmed)) : "no list has arrived yet";
+    return el("li", "", el("i", "dot " + (linked === agents ? "ok" : linked > 0 ? "warn" : "bad")),
+      el("span", "", service + ": " + instances + (instances === 1 ? " instance" : " instances") + " from " + cluster + ", " + age));
+  }));
 }
 
 const CHANGES = [[/ failed(:|;|$)/, "bad"], [/ is suspected(:|$)/, "warn"], [/ (joined|recovered)(:|$)/, "ok"]];

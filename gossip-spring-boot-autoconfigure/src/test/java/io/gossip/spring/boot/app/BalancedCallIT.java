@@ -3,6 +3,7 @@ package io.gossip.spring.boot.app;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.gossip.testing.FreePorts;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;

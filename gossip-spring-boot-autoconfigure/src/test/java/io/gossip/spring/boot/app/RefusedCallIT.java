@@ -9,6 +9,7 @@ import io.gossip.discovery.ServiceRegistration;
 import io.gossip.discovery.ServiceTags;
 import io.gossip.serf.MemberStatus;
 import io.gossip.serf.Serf;
+import io.gossip.testing.FreePorts;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;

@@ -7,6 +7,7 @@ import io.gossip.GossipNode;
 import io.gossip.discovery.ServiceCatalog;
 import io.gossip.discovery.ServiceInstance;
 import io.gossip.serf.Serf;
+import io.gossip.testing.FreePorts;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

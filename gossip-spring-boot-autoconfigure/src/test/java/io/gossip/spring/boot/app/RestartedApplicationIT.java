@@ -7,6 +7,7 @@ import io.gossip.Gossip;
 import io.gossip.GossipNode;
 import io.gossip.serf.MemberStatus;
 import io.gossip.spring.boot.event.GossipUserEvent;
+import io.gossip.testing.FreePorts;
 import io.gossip.wire.Bytes;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.gossip.Gossip;
 import io.gossip.GossipNode;
+import io.gossip.testing.FreePorts;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.gossip.serf.MemberStatus;
 import io.gossip.serf.Serf;
+import io.gossip.testing.FreePorts;
 import java.lang.ProcessBuilder.Redirect;
 import java.nio.file.Path;
 import java.time.Duration;

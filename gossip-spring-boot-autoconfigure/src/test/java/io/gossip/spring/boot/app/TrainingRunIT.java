@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.gossip.Gossip;
 import io.gossip.GossipNode;
 import io.gossip.serf.MemberEvent;
+import io.gossip.testing.FreePorts;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

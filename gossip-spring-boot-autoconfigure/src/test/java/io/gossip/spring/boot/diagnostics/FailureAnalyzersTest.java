@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.gossip.runtime.ConfigurationException;
 import io.gossip.spring.boot.GossipAutoConfiguration;
-import io.gossip.spring.boot.app.FreePorts;
+import io.gossip.testing.FreePorts;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import org.junit.jupiter.api.Test;

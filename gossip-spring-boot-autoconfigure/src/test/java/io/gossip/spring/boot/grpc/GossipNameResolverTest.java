@@ -53,6 +53,7 @@ class GossipNameResolverTest {
     private final Deque<Runnable> blocking = new ArrayDeque<>();
     private final List<StatusOr<List<EquivalentAddressGroup>>> answers = new ArrayList<>();
 
+    private ChannelFailover fallback;
     private long now;
     private final ChannelCalls calls = new ChannelCalls();
     private final Map<Integer, Status> results = new HashMap<>();
@@ -62,8 +63,8 @@ class GossipNameResolverTest {
     private IntFunction<String> methods = call -> "Billing/Pay";
     private final Deque<Runnable> timers = new ArrayDeque<>();
 
-    private final GossipNameResolverProvider provider =
-            new GossipNameResolverProvider(Services::new, () -> settings, this::noZones, probed::add, () -> now);
+    private final GossipNameResolverProvider provider = new GossipNameResolverProvider(
+            Services::new, () -> settings, this::noZones, any -> fallback, probed::add, () -> now);
 
     @Test
     void returnsOnlyInstancesWithAValidGrpcPort() {
@@ -485,6 +486,7 @@ class GossipNameResolverTest {
                 },
                 () -> settings,
                 this::noZones,
+                any -> null,
                 probed::add,
                 () -> now);
 

@@ -49,7 +49,7 @@ class CallResultsTest {
     private final Connectivity connectivity = hosts.connectivity(true);
     private final List<ServiceInstance> members = List.of(member, FakeHosts.instance(2));
     private final BalancedService service = hosts.service(connectivity, false, () -> members);
-    private final CallResults calls = new CallResults(service, connectivity, probed::add);
+    private final CallResults calls = new CallResults(service, null, connectivity, probed::add);
 
     /** Has the name of Spring Security's exception for an unreachable authorization server. */
     private static final class ClientAuthorizationException extends RuntimeException {

@@ -36,6 +36,7 @@ public final class Attempts {
     private final boolean idempotent;
     private final boolean mayChangeThread;
     private final Set<InstanceAddress> tried = new HashSet<>();
+    private Set<InstanceAddress> refused = Set.of();
     private @Nullable ServiceInstance last;
     private Mono<Boolean> hasUntried = Mono.just(false);
     private int count;
@@ -108,9 +109,23 @@ public final class Attempts {
         this.hasUntried = hasUntried;
     }
 
+    /** Adds further instances to those that are left for another attempt. */
+    public void orUntried(Mono<Boolean> hasOthers) {
+        hasUntried = hasUntried.filter(has -> has).switchIfEmpty(hasOthers);
+    }
+
     /** Notes that the next attempt follows a refused connection, and is no retry of the application. */
     public void repeat() {
         repeated = true;
+        if (last != null) {
+            refused = new HashSet<>(refused);
+            refused.add(InstanceAddress.of(last));
+        }
+    }
+
+    /** Those of the {@linkplain #tried tried} instances that have refused the connection. */
+    public Set<InstanceAddress> refused() {
+        return refused;
     }
 
     public boolean isRepeated() {
@@ -131,10 +146,10 @@ public final class Attempts {
     }
 
     /** Notes the attempt that begins, so that {@link #end} can report what Spring Cloud does not see. */
-    @SuppressWarnings("ReferenceEquality")
     public void begin(BalancedService service, Request<?> request) {
         Open attempt = open;
-        if (attempt == null || attempt.service == service) { // an interceptor may call another service on this thread
+        // An interceptor may call another service on this thread.
+        if (attempt == null || attempt.service.plainName().equals(service.plainName())) {
             open = new Open(service, request, false);
         }
     }

@@ -6,6 +6,7 @@ import io.gossip.spring.boot.discovery.PreferredInstances;
 import io.gossip.spring.boot.internal.AvoidedInstances.Avoided;
 import io.gossip.spring.boot.internal.Outcome;
 import io.gossip.spring.boot.internal.SelfReport;
+import io.gossip.spring.boot.internal.ServiceSettings;
 import io.gossip.spring.boot.loadbalancer.internal.sickness.Judge;
 import io.gossip.spring.boot.loadbalancer.internal.sickness.Ruling;
 import java.util.Collection;
@@ -32,6 +33,9 @@ public final class BalancedService {
     /** Ends the name under which a gRPC channel calls a service. */
     public static final String GRPC = " (gRPC)";
 
+    /** Ends the name under which the fallback of a service is called. */
+    static final String FALLBACK = " (fallback)";
+
     /** The log for one list of members, one ruling and one version of the refusals. */
     private record Knowledge(
             List<ServiceInstance> members,
@@ -41,6 +45,7 @@ public final class BalancedService {
             AvoidanceLog log) {}
 
     private final String name;
+    private final String plainName;
     private final GossipProperties.Loadbalancer settings;
     private final @Nullable Connectivity connectivity;
     private final Supplier<List<ServiceInstance>> members;
@@ -68,12 +73,13 @@ public final class BalancedService {
             Judge<InstanceAddress> judge,
             Zones zones) {
         this.name = name;
+        this.plainName = name.replace(GRPC, "").replace(FALLBACK, "");
         this.settings = settings;
         this.connectivity = connectivity;
         this.members = members;
         this.judge = judge;
         this.zones = zones;
-        this.keyHeader = Keys.headerFor(name.replace(GRPC, ""), settings.keyHeaders());
+        this.keyHeader = ServiceSettings.find(plainName, settings.keyHeaders());
         this.alive = new Ranking(
                 this::isRefusing, settings.avoidSuspected() ? PreferredInstances::isSuspected : any -> false);
         this.ranking = alive.withUnwell(instance -> isDrained(instance) || isSick(instance));
@@ -83,6 +89,11 @@ public final class BalancedService {
 
     public String name() {
         return name;
+    }
+
+    /** The name that the application calls. */
+    String plainName() {
+        return plainName;
     }
 
     public Judge<InstanceAddress> judge() {
@@ -166,8 +177,7 @@ public final class BalancedService {
     /** Notes that the client moves calls away from sick instances as the judge demands. */
     public void startMovingCalls() {
         moved = true;
-        String plain = name.replace(GRPC, "");
-        if (settings.avoidSick() && settings.avoidSickExcept().stream().noneMatch(plain::equalsIgnoreCase)) {
+        if (settings.avoidSick() && settings.avoidSickExcept().stream().noneMatch(plainName::equalsIgnoreCase)) {
             judge.start();
         }
     }

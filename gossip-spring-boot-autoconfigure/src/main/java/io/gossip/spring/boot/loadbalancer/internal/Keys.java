@@ -10,28 +10,10 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.springframework.cloud.client.ServiceInstance;
 
-/** What HTTP and gRPC share of routing by key: which header has the key, and which instance owns it. */
+/** What HTTP and gRPC share of routing by key: how a key is read, and which instance owns it. */
 public final class Keys {
 
     private Keys() {}
-
-    /**
-     * The header that carries the key of calls to a service, or null. An environment variable cannot spell every name, so
-     * case and punctuation matter only if two entries differ in nothing else.
-     */
-    static @Nullable String headerFor(String service, Map<String, String> headers) {
-        return headers.containsKey(service)
-                ? headers.get(service)
-                : headers.entrySet().stream()
-                        .filter(entry -> letters(entry.getKey()).equalsIgnoreCase(letters(service)))
-                        .map(Map.Entry::getValue)
-                        .findFirst()
-                        .orElse(null);
-    }
-
-    private static String letters(String name) {
-        return name.replaceAll("[-._]", "");
-    }
 
     /**
      * The key in the value of a header, or null if there is none. Servers remove the blanks around a value, so a gateway

@@ -8,18 +8,32 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
-/** The beans about zones that the load balancer and gRPC share. An application may have either without the other. */
+/** The beans about zones and fallbacks that the load balancer and gRPC share. An application may have either without the other. */
 @Configuration(proxyBeanMethods = false)
-public final class ZonesConfiguration {
+public final class RoutingConfiguration {
 
     @Bean
     ZonesByService gossipZonesByService(GossipProperties properties, GossipNode node) {
         return new ZonesByService(properties.loadbalancer(), new FellowInstances(node.catalog(), node.serf()::self));
     }
 
+    @Bean
+    Failovers gossipFailovers(GossipProperties properties) {
+        return new Failovers(properties.loadbalancer());
+    }
+
     @Configuration(proxyBeanMethods = false)
     @ConditionalOnClass(MeterBinder.class)
-    static class CrossZoneMeter {
+    static class RoutingMeters {
+
+        @Bean
+        MeterBinder gossipFallbackMeter(Failovers all) {
+            return registry -> all.forEach(
+                    failover -> FunctionCounter.builder("gossip.loadbalancer.fallback", failover, Failover::calls)
+                            .description("Calls that were sent to the fallback of a service")
+                            .tags("target", failover.service(), "fallback", failover.fallback())
+                            .register(registry));
+        }
 
         @Bean
         MeterBinder gossipCrossZoneMeter(ZonesByService all) {

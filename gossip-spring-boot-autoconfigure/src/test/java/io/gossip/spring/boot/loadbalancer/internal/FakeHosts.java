@@ -52,8 +52,8 @@ public final class FakeHosts implements ProcessWatch {
     /** The service "inventory" with these members, a header for keys, and otherwise the default settings unless it uses weights. */
     public BalancedService service(
             Connectivity connectivity, boolean useWeights, Supplier<List<ServiceInstance>> members) {
-        Loadbalancer settings =
-                new Loadbalancer(true, true, true, true, useWeights, List.of(), null, Map.of("inventory", KEY_HEADER));
+        Loadbalancer settings = new Loadbalancer(
+                true, true, true, true, useWeights, List.of(), null, Map.of("inventory", KEY_HEADER), Map.of());
         return new BalancedService(
                 "inventory",
                 settings,

@@ -41,7 +41,7 @@ interface Caller {
 
         Starter(Traffic traffic, String zone, SplittableRandom random) {
             Loadbalancer settings = new Loadbalancer(
-                    true, true, true, true, traffic.weighted, List.of(), traffic.zoneOverload, Map.of());
+                    true, true, true, true, traffic.weighted, List.of(), traffic.zoneOverload, Map.of(), Map.of());
             service = new BalancedService(
                     "inventory",
                     settings,

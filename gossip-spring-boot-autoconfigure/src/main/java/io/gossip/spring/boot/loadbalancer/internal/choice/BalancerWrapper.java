@@ -3,6 +3,7 @@ package io.gossip.spring.boot.loadbalancer.internal.choice;
 import io.gossip.spring.boot.internal.SpringCloudWorkarounds;
 import io.gossip.spring.boot.loadbalancer.internal.BalancedService;
 import io.gossip.spring.boot.loadbalancer.internal.Connectivity;
+import io.gossip.spring.boot.loadbalancer.internal.Fallback;
 import io.gossip.spring.boot.loadbalancer.internal.Hints;
 import java.lang.reflect.InaccessibleObjectException;
 import java.lang.reflect.Method;
@@ -22,6 +23,7 @@ import org.springframework.cloud.client.loadbalancer.Response;
 import org.springframework.cloud.loadbalancer.annotation.LoadBalancerClientConfiguration;
 import org.springframework.cloud.loadbalancer.core.NoopServiceInstanceListSupplier;
 import org.springframework.cloud.loadbalancer.core.RandomLoadBalancer;
+import org.springframework.cloud.loadbalancer.core.ReactorServiceInstanceLoadBalancer;
 import org.springframework.cloud.loadbalancer.core.RoundRobinLoadBalancer;
 import org.springframework.cloud.loadbalancer.core.ServiceInstanceListSupplier;
 import org.springframework.cloud.loadbalancer.support.LoadBalancerClientFactory;
@@ -48,21 +50,26 @@ public final class BalancerWrapper implements BeanPostProcessor {
     @Override
     public Object postProcessAfterInitialization(Object bean, String name) {
         if (bean.getClass() != RoundRobinLoadBalancer.class && bean.getClass() != RandomLoadBalancer.class) {
+            if (bean instanceof ReactorServiceInstanceLoadBalancer) {
+                beans.getBeanProvider(Fallback.class)
+                        .ifAvailable(fallback -> log.warn(
+                                "Calls do not fail over to {}, because the application declares its own load balancer '{}'",
+                                fallback.failover().fallback(),
+                                name));
+            }
             return bean;
         }
         ObjectProvider<ServiceInstanceListSupplier> suppliers =
                 beans.getBeanProvider(ServiceInstanceListSupplier.class);
-        RankingLoadBalancer ranking;
+        ReactorServiceInstanceLoadBalancer ranking;
         try {
             ranking = isDefault(name)
-                    ? ranking(
-                            () -> suppliers.getIfAvailable(NoopServiceInstanceListSupplier::new),
-                            new AtomicInteger(ThreadLocalRandom.current().nextInt(1000))::incrementAndGet)
+                    ? ranking(() -> suppliers.getIfAvailable(NoopServiceInstanceListSupplier::new), roundRobin())
                     : ranking(SpringCloudWorkarounds.suppliersOf(bean), counterOf(bean));
         } catch (ReflectiveOperationException | ClassCastException | InaccessibleObjectException e) {
             log.warn(
                     "With this version of Spring Cloud, the load balancer '{}' that the application declares does not"
-                            + " avoid sick instances or repeat refused calls; the default one does: {}",
+                            + " avoid sick instances, repeat refused calls or fail over; the default one does: {}",
                     name,
                     e.toString());
             return bean;
@@ -98,13 +105,23 @@ public final class BalancerWrapper implements BeanPostProcessor {
                 : () -> ThreadLocalRandom.current().nextInt();
     }
 
-    private RankingLoadBalancer ranking(Supplier<ServiceInstanceListSupplier> chain, IntSupplier counter) {
+    private ReactorServiceInstanceLoadBalancer ranking(
+            Supplier<ServiceInstanceListSupplier> chain, IntSupplier counter) {
         BalancedService service = beans.getBean(BalancedService.class);
-        return new RankingLoadBalancer(
-                service,
-                counter,
-                chain,
-                new Hints(beans.getBean(LoadBalancerClientFactory.class).getProperties(service.name())),
-                testsConnections.get() ? beans.getBean(Connectivity.class) : null);
+        Hints hints = new Hints(beans.getBean(LoadBalancerClientFactory.class).getProperties(service.name()));
+        Connectivity connectivity = testsConnections.get() ? beans.getBean(Connectivity.class) : null;
+        RankingLoadBalancer own = new RankingLoadBalancer(service, counter, chain, hints, connectivity);
+        Fallback fallback = beans.getBeanProvider(Fallback.class).getIfAvailable();
+        return fallback == null
+                ? own
+                : new FailoverLoadBalancer(
+                        own,
+                        new RankingLoadBalancer(
+                                fallback.service(), roundRobin(), fallback::suppliers, hints, connectivity),
+                        fallback);
+    }
+
+    private static IntSupplier roundRobin() {
+        return new AtomicInteger(ThreadLocalRandom.current().nextInt(1000))::incrementAndGet;
     }
 }

@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
 import java.util.function.IntSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -108,24 +109,59 @@ public final class RankingLoadBalancer implements ReactorServiceInstanceLoadBala
     @Override
     public Mono<Response<ServiceInstance>> choose(Request request) {
         Attempts attempts = Attempts.of(request);
-        return suppliers.offered(request).flatMap(offered -> choose(offered, request, attempts));
+        return offered(request).flatMap(offered -> choose(offered, request, attempts, null));
     }
 
-    private Mono<Response<ServiceInstance>> choose(
-            List<ServiceInstance> offered, Request request, @Nullable Attempts attempts) {
+    Mono<List<ServiceInstance>> offered(Request request) {
+        return suppliers.offered(request);
+    }
+
+    /** @param elsewhere may answer a call instead if all instances refuse its test, and gets their addresses; null if nothing can */
+    Mono<Response<ServiceInstance>> choose(
+            List<ServiceInstance> offered,
+            Request request,
+            @Nullable Attempts attempts,
+            @Nullable Function<Set<InstanceAddress>, Mono<Response<ServiceInstance>>> elsewhere) {
         if (offered.isEmpty()) {
             log.warn("No servers available for service: {}", Printable.of(service.name()));
             return Mono.just(new EmptyResponse());
         }
+        return pick(offered, request, tried(attempts))
+                .flatMap(chosen -> needsTest(chosen, request) && canWait(attempts)
+                        ? tested(chosen, request, attempts, elsewhere)
+                        : Mono.just(response(chosen, request, attempts)));
+    }
+
+    /** One of the best instances that the call has not been sent to and that does not refuse a test; empty if there is none. */
+    Mono<Response<ServiceInstance>> chooseTested(Request request, @Nullable Attempts attempts) {
+        return untried(request, tried(attempts))
+                .flatMap(first -> firstNotRefusing(first, request, new HashSet<>(tried(attempts))))
+                .map(instance -> response(instance, request, attempts));
+    }
+
+    /** Finds out, on each subscription, whether an instance is left for another attempt. */
+    Mono<Boolean> hasUntried(Request request, Attempts attempts) {
+        return Mono.defer(() -> untried(request, attempts.tried()).hasElement());
+    }
+
+    /** Whether a call must not go to an instance, or cannot reach it. */
+    boolean rulesOut(ServiceInstance instance, Request request) {
+        return hints.bars(instance, request) || service.alive().rulesOut(instance);
+    }
+
+    private static Set<InstanceAddress> tried(@Nullable Attempts attempts) {
+        return attempts == null ? Set.of() : attempts.tried();
+    }
+
+    private Mono<ServiceInstance> pick(List<ServiceInstance> offered, Request request, Set<InstanceAddress> tried) {
         if (!suppliers.isRanked()) {
             service.refresh();
         }
-        Set<InstanceAddress> tried = attempts == null ? Set.of() : attempts.tried();
         Ranking ranking = ranking(request, tried);
         boolean hasSession = offered.size() == 1 && suppliers.isSticky();
         String key = service.keyOf(request);
         if (key != null && !hasSession) {
-            return owner(key, offered, request, ranking).flatMap(owner -> respond(owner, request, attempts));
+            return owner(key, offered, request, ranking);
         }
         Predicate<ServiceInstance> usable =
                 any -> !ranking.overrules(any, offered) && (hasSession || !service.isDrained(any));
@@ -134,9 +170,7 @@ public final class RankingLoadBalancer implements ReactorServiceInstanceLoadBala
                 ? turns.get().next(offered, usable)
                 : zoneTurns.get().next(shares, usable);
         if (turn == null) {
-            return suppliers
-                    .best(offered, request, ranking)
-                    .flatMap(best -> respond(oneOf(best, request), request, attempts));
+            return suppliers.best(offered, request, ranking).map(best -> oneOf(best, request));
         }
         InstanceAddress address = InstanceAddress.of(turn);
         if (tried.isEmpty() && !hasSession) {
@@ -148,7 +182,7 @@ public final class RankingLoadBalancer implements ReactorServiceInstanceLoadBala
                 : service.judge().objection(address, isIdempotent(request));
         if (trouble == null) {
             moves.get().stays();
-            return respond(turn, request, attempts);
+            return Mono.just(turn);
         }
         List<ServiceInstance> near = offered.stream().filter(usable).toList();
         if (shares != null && shares.zones().size() > 1) {
@@ -156,10 +190,10 @@ public final class RankingLoadBalancer implements ReactorServiceInstanceLoadBala
             List<ServiceInstance> inZone =
                     near.stream().filter(not(shares::isRemote)).toList();
             List<ServiceInstance> far = near.stream().filter(shares::isRemote).toList();
-            return respond(moves.get().from(turn, trouble, inZone, far), request, attempts);
+            return Mono.just(moves.get().from(turn, trouble, inZone, far));
         }
         return (moves.get().leave(near) ? beyond(offered, request, tried) : Mono.just(List.<ServiceInstance>of()))
-                .flatMap(far -> respond(moves.get().from(turn, trouble, near, far), request, attempts));
+                .map(far -> moves.get().from(turn, trouble, near, far));
     }
 
     /** The owner of a key, or its first substitute that the call can go to. */
@@ -213,22 +247,12 @@ public final class RankingLoadBalancer implements ReactorServiceInstanceLoadBala
                 .barring(instance -> hints.bars(instance, request));
     }
 
-    private Mono<Response<ServiceInstance>> respond(
-            ServiceInstance chosen, Request request, @Nullable Attempts attempts) {
-        return needsTest(chosen, request) && canWait(attempts)
-                ? tested(chosen, request, attempts == null ? Set.of() : attempts.tried())
-                        .map(instance -> response(instance, request, attempts))
-                : Mono.just(response(chosen, request, attempts));
-    }
-
     private Response<ServiceInstance> response(ServiceInstance instance, Request request, @Nullable Attempts attempts) {
         if (attempts != null) {
             if (attempts.isRepeated()) {
                 service.countRepeatedCall();
             }
-            attempts.add(
-                    instance,
-                    Mono.defer(() -> untried(request, attempts.tried()).hasElement()));
+            attempts.add(instance, hasUntried(request, attempts));
         }
         suppliers.selected(instance);
         service.zones().called(instance);
@@ -255,12 +279,21 @@ public final class RankingLoadBalancer implements ReactorServiceInstanceLoadBala
      * Keeps the instance unless another one does better, and does not avoid it for other calls: the client may reach it
      * in another way, through a proxy.
      */
-    private Mono<ServiceInstance> tested(ServiceInstance instance, Request request, Set<InstanceAddress> tried) {
-        return suppliers
-                .hasChoice()
+    private Mono<Response<ServiceInstance>> tested(
+            ServiceInstance chosen,
+            Request request,
+            @Nullable Attempts attempts,
+            @Nullable Function<Set<InstanceAddress>, Mono<Response<ServiceInstance>>> elsewhere) {
+        Set<InstanceAddress> passed = new HashSet<>(tried(attempts));
+        return (elsewhere == null ? suppliers.hasChoice() : Mono.just(true))
                 .filter(choice -> choice)
-                .flatMap(choice -> firstNotRefusing(instance, request, new HashSet<>(tried)))
-                .defaultIfEmpty(instance);
+                .flatMap(choice -> firstNotRefusing(chosen, request, passed))
+                .map(instance -> response(instance, request, attempts))
+                .switchIfEmpty(Mono.defer(() -> {
+                    passed.removeAll(tried(attempts));
+                    return elsewhere == null ? Mono.empty() : elsewhere.apply(passed);
+                }))
+                .switchIfEmpty(Mono.fromSupplier(() -> response(chosen, request, attempts)));
     }
 
     private Mono<ServiceInstance> firstNotRefusing(

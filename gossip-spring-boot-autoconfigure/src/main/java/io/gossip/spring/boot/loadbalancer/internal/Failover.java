@@ -1,0 +1,130 @@
+package io.gossip.spring.boot.loadbalancer.internal;
+
+import io.gossip.runtime.Printable;
+import io.gossip.spring.boot.discovery.PreferredInstances;
+import io.gossip.spring.boot.internal.ImportedService;
+import io.gossip.spring.boot.internal.SelfReport;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.function.LongSupplier;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.cloud.client.ServiceInstance;
+
+/**
+ * The rule by which calls go to the fallback of a service, by HTTP or gRPC: they do so if the fallback has a better
+ * {@link Standing}. Errors and slow answers play no part, because a bad request would then travel to every region. Takes no
+ * lock.
+ */
+public final class Failover {
+
+    /** How good the best instance of a service is, the best first. */
+    public enum Standing {
+        /** Nothing speaks against it. */
+        USABLE,
+        /** It may work: it is suspected, unhealthy or stale, or has the weight 0. */
+        DOUBTFUL,
+        /** There is none, or it refuses connections. */
+        UNREACHABLE;
+
+        public boolean isBetterThan(Standing other) {
+            return compareTo(other) < 0;
+        }
+    }
+
+    /** A refusing instance is tried again now and then. For the log, that must not end the failover. */
+    public static final Duration ENDS_AFTER = Duration.ofSeconds(1);
+
+    private static final Logger log = LoggerFactory.getLogger("io.gossip.spring.boot.loadbalancer");
+
+    /** @param backSince when the service was first chosen again; null if the last choice was the fallback */
+    private record Ongoing(@Nullable Long backSince) {}
+
+    private static final Ongoing AWAY = new Ongoing(null);
+
+    private final String service;
+    private final String fallback;
+    private final boolean usesWeights;
+    private final LongSupplier nanoTime;
+    private final AtomicReference<@Nullable Ongoing> ongoing = new AtomicReference<>();
+    private final LongAdder calls = new LongAdder();
+
+    /** @param service the name of the service in the log */
+    public Failover(String service, String fallback, boolean usesWeights, LongSupplier nanoTime) {
+        this.service = service;
+        this.fallback = fallback;
+        this.usesWeights = usesWeights;
+        this.nanoTime = nanoTime;
+    }
+
+    String service() {
+        return service;
+    }
+
+    public String fallback() {
+        return fallback;
+    }
+
+    /**
+     * Finds the standing of a service.
+     *
+     * @param unreachable matches the instances that a call cannot go to; may be costly, and is asked as little as possible
+     */
+    public Standing standing(List<ServiceInstance> instances, Predicate<ServiceInstance> unreachable) {
+        for (int i = 0; i < instances.size(); i++) {
+            if (!isDoubtful(instances.get(i)) && !unreachable.test(instances.get(i))) {
+                return Standing.USABLE;
+            }
+        }
+        return instances.stream().filter(this::isDoubtful).allMatch(unreachable)
+                ? Standing.UNREACHABLE
+                : Standing.DOUBTFUL;
+    }
+
+    private boolean isDoubtful(ServiceInstance instance) {
+        Map<String, String> metadata = instance.getMetadata();
+        return PreferredInstances.isSuspected(instance)
+                || SelfReport.isUnhealthy(instance)
+                || (metadata != null && ImportedService.isStale(metadata))
+                || (usesWeights && SelfReport.weightOf(instance) == 0);
+    }
+
+    /** Notes a choice between the service and its fallback, and logs when a failover begins or ends. */
+    public void chose(boolean theFallback) {
+        Ongoing before = ongoing.get();
+        if (theFallback) {
+            if (!AWAY.equals(before) && ongoing.getAndSet(AWAY) == null) {
+                log.warn(
+                        "Calling {} in place of {}, which has no usable instance",
+                        Printable.of(fallback),
+                        Printable.of(service));
+            }
+        } else if (before != null) {
+            long now = nanoTime.getAsLong();
+            if (before.backSince == null) {
+                ongoing.compareAndSet(before, new Ongoing(now));
+            } else if (now - before.backSince >= ENDS_AFTER.toNanos() && ongoing.compareAndSet(before, null)) {
+                log.info("Calling {} again, and no longer {}", Printable.of(service), Printable.of(fallback));
+            }
+        }
+    }
+
+    /** Whether the log has reported the beginning of a failover, but not its end. */
+    public boolean isOngoing() {
+        return ongoing.get() != null;
+    }
+
+    /** Counts a call to the fallback. */
+    public void countCall() {
+        calls.increment();
+    }
+
+    public long calls() {
+        return calls.sum();
+    }
+}
