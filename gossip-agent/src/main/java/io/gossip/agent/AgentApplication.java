@@ -1,6 +1,7 @@
 package io.gossip.agent;
 
 import io.gossip.Gossip;
+import io.gossip.agent.clusters.ClusterLinks;
 import java.util.List;
 import java.util.Set;
 import org.springframework.boot.SpringApplication;
@@ -67,6 +68,7 @@ final class AgentApplication extends SpringApplication {
     static boolean needsWholeApplication(Environment environment) {
         Binder binder = Binder.get(environment);
         return AgentDefaults.hasWebServer(binder)
+                || ClusterLinks.areConfigured(binder)
                 || SWITCHES.stream().anyMatch(name -> AgentProperties.isOn(binder, name))
                 || !Set.of("", "readiness", "none").contains(AgentProperties.text(binder, "gossip.registration.health"))
                 || binder.bind("management.endpoint.health.group", Bindable.mapOf(String.class, Object.class))

@@ -6,6 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
@@ -17,7 +18,7 @@ import org.springframework.core.env.Environment;
 import org.springframework.core.env.SystemEnvironmentPropertySource;
 
 /**
- * The properties {@code gossip.agent.*}. Of those of the Eureka server, only the names are checked here: Spring Boot would print the
+ * The properties {@code gossip.agent.*}. Of those of the Eureka server, the export and the imports, only the names are checked here: Spring Boot would print the
  * value of a misspelled password. As in the starter, an empty value means the default.
  *
  * @param check of the process that a sidecar offers; null if the agent is no sidecar
@@ -37,6 +38,8 @@ record AgentProperties(
     private static final String CHECK_TIMEOUT = "gossip.agent.check-timeout";
     private static final String FILE = "gossip.agent.file";
     private static final String EUREKA = "gossip.agent.eureka.";
+    private static final String EXPORT = "gossip.agent.export.";
+    private static final String IMPORT = "gossip.agent.imports.<name>.";
     private static final List<String> NAMES = List.of(
             CHECK,
             CHECK_INTERVAL,
@@ -48,7 +51,17 @@ record AgentProperties(
             EUREKA + "password",
             EUREKA + "password-required",
             EUREKA + "servers",
-            EUREKA + "warm-up");
+            EUREKA + "warm-up",
+            EXPORT + "services",
+            EXPORT + "port",
+            EXPORT + "address",
+            EXPORT + "ssl-bundle",
+            EXPORT + "password",
+            EXPORT + "gateways.<service>",
+            IMPORT + "urls",
+            IMPORT + "services",
+            IMPORT + "ssl-bundle",
+            IMPORT + "password");
 
     private static final ConfigurationPropertyName ROOT = ConfigurationPropertyName.of("gossip.agent");
 
@@ -80,14 +93,18 @@ record AgentProperties(
 
     /** Without environment variables: Kubernetes sets GOSSIP_AGENT_PORT and others for a service named gossip-agent. */
     private static void checkNames(Environment environment) {
-        List<ConfigurationPropertyName> known =
-                NAMES.stream().map(ConfigurationPropertyName::of).toList();
+        Pattern known = Pattern.compile(String.join("|", NAMES)
+                .replace("-", "")
+                .replace(".", "\\.")
+                .replace("<name>", "[^.]+")
+                .replace("<service>", ".+"));
         for (ConfigurationPropertySource source : ConfigurationPropertySources.get(environment)) {
             if (source instanceof IterableConfigurationPropertySource names
                     && !(source.getUnderlyingSource() instanceof SystemEnvironmentPropertySource)) {
                 for (ConfigurationPropertyName name : names) {
-                    ConfigurationPropertyName property = name.isLastElementIndexed() ? name.getParent() : name;
-                    if (ROOT.isAncestorOf(name) && !known.contains(property)) {
+                    String property =
+                            name.toString().replaceAll("-|\\[\\d+]$", "").replaceAll("\\[(.*?)]", ".$1");
+                    if (ROOT.isAncestorOf(name) && !known.matcher(property).matches()) {
                         throw new ConfigurationException(
                                 name.toString(), "unknown", "one of " + String.join(", ", NAMES));
                     }

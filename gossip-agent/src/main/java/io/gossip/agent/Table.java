@@ -1,6 +1,7 @@
 package io.gossip.agent;
 
 import io.gossip.runtime.Printable;
+import io.gossip.spring.boot.internal.ImportedService;
 import io.gossip.wire.Address;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,8 +33,15 @@ final class Table {
                 service,
                 instance.id(),
                 (instance.secure() ? "https://" : "http://") + Address.text(instance.host(), instance.port()),
-                instance.suspected() ? "suspected" : "up")));
+                state(instance))));
         return table.text();
+    }
+
+    private static String state(Listing.Instance instance) {
+        if (instance.suspected()) {
+            return "suspected";
+        }
+        return ImportedService.isStale(instance.metadata()) ? "stale" : "up";
     }
 
     private void add(Map<String, String> lastColumn, String... cells) {

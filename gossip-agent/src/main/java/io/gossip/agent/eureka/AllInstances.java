@@ -5,6 +5,7 @@ import io.gossip.agent.eureka.Instance.Port;
 import io.gossip.agent.eureka.Instance.Status;
 import io.gossip.discovery.Catalog;
 import io.gossip.discovery.ServiceInstance;
+import io.gossip.spring.boot.internal.ImportedService;
 import io.gossip.spring.boot.internal.SelfReport;
 import java.util.Collection;
 import java.util.HashMap;
@@ -15,7 +16,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** What Eureka clients see: the instances of the old servers, the agents and the members, each once. */
+/** What Eureka clients see: the instances of the old servers, the agents, the members and the imports, each once. */
 record AllInstances(List<Instance> onOldServers, List<Instance> leased, Catalog catalog) {
 
     /** A client with both starters would add these to a member's metadata from its copy, long after their end. */
@@ -36,7 +37,8 @@ record AllInstances(List<Instance> onOldServers, List<Instance> leased, Catalog 
         }
         List<ServiceInstance> members = catalog.services().stream()
                 .flatMap(service -> catalog.instances(service).stream())
-                .filter(offered -> !offered.member().isEmpty()) // the others are the leases
+                .filter(offered ->
+                        !offered.member().isEmpty() || ImportedService.isImported(offered)) // the others are the leases
                 .filter(offered -> !registered.contains(endpoint(offered.service(), offered.host(), offered.port())))
                 .toList();
         Set<String> mostlyUnhealthy = mostlyUnhealthy(all.values(), members);

@@ -1,13 +1,9 @@
 package io.gossip.agent.eureka;
 
-import java.io.ByteArrayOutputStream;
-import java.io.IOException;
-import java.io.OutputStream;
-import java.io.UncheckedIOException;
+import io.gossip.agent.internal.Http;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
-import java.util.zip.GZIPOutputStream;
 import tools.jackson.databind.JsonNode;
 
 /** A document that is written and compressed once for each format that a client asks for. Thread-safe. */
@@ -25,17 +21,7 @@ final class Answer {
 
     byte[] bytes(Format format, boolean gzip) {
         return gzip
-                ? compressed.computeIfAbsent(format, unused -> gzip(bytes(format, false)))
+                ? compressed.computeIfAbsent(format, unused -> Http.gzip(bytes(format, false)))
                 : plain.computeIfAbsent(format, unused -> format.write(root, tree.apply(format)));
-    }
-
-    private static byte[] gzip(byte[] bytes) {
-        ByteArrayOutputStream result = new ByteArrayOutputStream();
-        try (OutputStream out = new GZIPOutputStream(result)) {
-            out.write(bytes);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-        return result.toByteArray();
     }
 }

@@ -1,5 +1,6 @@
 package io.gossip.agent.eureka;
 
+import io.gossip.agent.internal.Http;
 import io.gossip.runtime.ConfigurationException;
 import io.gossip.runtime.Settings;
 import java.net.InetAddress;
@@ -56,7 +57,7 @@ record EurekaProperties(
     }
 
     EurekaProperties {
-        password = password == null ? null : unquoted(password.strip());
+        password = password == null ? null : Http.unquoted(password);
         servers = servers.stream()
                 .map(EurekaProperties::text)
                 .filter(url -> !url.isEmpty())
@@ -66,11 +67,6 @@ record EurekaProperties(
     /** As in the starter, blanks and quotes around a value do not matter. */
     private static String text(String value) {
         return value.replaceAll("^[\\s\"']+|[\\s\"']+$", "");
-    }
-
-    /** A password may begin or end with a quote, so only a pair is removed. */
-    private static String unquoted(String password) {
-        return password.replaceFirst("(?s)^([\"'])(.*)\\1$", "$2").strip();
     }
 
     /** Not done by the constructor, because Spring Boot prints the value that it was binding last. */

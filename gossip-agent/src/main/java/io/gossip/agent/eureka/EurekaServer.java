@@ -1,6 +1,8 @@
 package io.gossip.agent.eureka;
 
 import io.gossip.GossipNode;
+import io.gossip.agent.internal.Complaints;
+import io.gossip.agent.internal.Offers;
 import io.gossip.runtime.DaemonThreadFactory;
 import java.time.InstantSource;
 import java.util.concurrent.Executors;
@@ -33,17 +35,19 @@ final class EurekaServer implements SmartLifecycle {
     private record Running(WebServer web, ScheduledExecutorService ticks, OldServers oldServers) {}
 
     private final GossipNode node;
+    private final Offers offers;
     private final EurekaProperties properties;
     private final Complaints complaints = new Complaints(log);
     private volatile @Nullable Running running;
 
-    EurekaServer(GossipNode node, EurekaProperties properties) {
+    EurekaServer(GossipNode node, Offers offers, EurekaProperties properties) {
         // A training run exits before the start, and needs no password.
         String exit = SpringProperties.getProperty(DefaultLifecycleProcessor.EXIT_PROPERTY_NAME);
         if (!DefaultLifecycleProcessor.ON_REFRESH_VALUE.equalsIgnoreCase(exit)) {
             properties.check();
         }
         this.node = node;
+        this.offers = offers;
         this.properties = properties;
     }
 
@@ -51,7 +55,8 @@ final class EurekaServer implements SmartLifecycle {
     public void start() {
         properties.check();
         OldServers oldServers = new OldServers(properties.servers());
-        StandIn standIn = new StandIn(node, oldServers, properties.warmUp(), System::nanoTime, InstantSource.system());
+        StandIn standIn =
+                new StandIn(node, offers, oldServers, properties.warmUp(), System::nanoTime, InstantSource.system());
         EurekaServlet servlet =
                 new EurekaServlet(standIn.leases(), oldServers, standIn::listing, properties.password());
 

@@ -3,14 +3,14 @@ package io.gossip.agent.eureka;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.gossip.agent.eureka.Instance.Status;
+import io.gossip.agent.internal.Complaints;
+import io.gossip.agent.internal.Http;
 import io.gossip.runtime.Printable;
 import jakarta.servlet.http.HttpServlet;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
-import java.security.MessageDigest;
 import java.util.Arrays;
-import java.util.Base64;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
@@ -65,7 +65,7 @@ final class EurekaServlet extends HttpServlet {
             return;
         }
         try {
-            if (password != null && !hasPassword(request, password)) {
+            if (password != null && !Http.hasPassword(header(request, HttpHeaders.AUTHORIZATION), password)) {
                 response.setHeader(HttpHeaders.WWW_AUTHENTICATE, "Basic realm=\"Eureka\"");
                 throw new Refusal(HttpStatus.UNAUTHORIZED, "The password is missing or wrong");
             }
@@ -80,17 +80,6 @@ final class EurekaServlet extends HttpServlet {
             response.setStatus(refusal.status().value());
             response.setContentType("text/plain;charset=UTF-8");
             response.getOutputStream().write((refusal.getMessage() + "\n").getBytes(UTF_8));
-        }
-    }
-
-    private static boolean hasPassword(HttpServletRequest request, String password) {
-        String[] header = header(request, HttpHeaders.AUTHORIZATION).split(" +", 2);
-        try {
-            String user = new String(Base64.getDecoder().decode(header[header.length - 1]), UTF_8);
-            byte[] given = user.substring(user.indexOf(':') + 1).getBytes(UTF_8);
-            return header[0].equalsIgnoreCase("Basic") && MessageDigest.isEqual(given, password.getBytes(UTF_8));
-        } catch (IllegalArgumentException notBase64) {
-            return false;
         }
     }
 

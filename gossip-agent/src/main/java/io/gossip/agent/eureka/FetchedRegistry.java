@@ -135,7 +135,9 @@ final class FetchedRegistry {
         return new Answer("applications", format -> {
             ObjectNode tree = head.deepCopy();
             ArrayNode applications = tree.putArray("application");
-            byApplication.values().forEach(instances -> applications.add(application(format, instances)));
+            byApplication.values().stream()
+                    .filter(instances -> format.lists(instances.get(0).instance))
+                    .forEach(instances -> applications.add(application(format, instances)));
             return tree;
         });
     }

@@ -3,6 +3,7 @@ package io.gossip.agent.eureka;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.gossip.agent.eureka.Instance.Port;
+import io.gossip.spring.boot.internal.ImportedService;
 import java.util.HexFormat;
 import java.util.Map;
 import tools.jackson.databind.JsonNode;
@@ -32,6 +33,11 @@ enum Format {
 
     static ObjectNode object() {
         return JsonNodeFactory.instance.objectNode();
+    }
+
+    /** Prometheus scrapes all that is listed, and another cluster has a Prometheus of its own. */
+    boolean lists(Instance instance) {
+        return this != XML_FOR_PROMETHEUS || !instance.metadata().containsKey(ImportedService.IMPORTED_FROM);
     }
 
     ObjectNode tree(Instance instance) {

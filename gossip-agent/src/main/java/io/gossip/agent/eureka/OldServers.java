@@ -5,6 +5,7 @@ import static java.util.function.Predicate.not;
 import static java.util.stream.Collectors.toMap;
 
 import io.gossip.agent.eureka.Instance.Status;
+import io.gossip.agent.internal.Complaints;
 import io.gossip.runtime.DaemonThreadFactory;
 import io.gossip.runtime.Printable;
 import java.io.IOException;

@@ -1,7 +1,6 @@
 package io.gossip.agent.eureka;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
+import io.gossip.agent.internal.Http;
 import io.gossip.runtime.ConfigurationException;
 import java.io.IOException;
 import java.io.InputStream;
@@ -9,7 +8,6 @@ import java.net.HttpURLConnection;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.util.ArrayList;
-import java.util.Base64;
 import java.util.List;
 import java.util.Set;
 import java.util.zip.GZIPInputStream;
@@ -42,15 +40,13 @@ final class ServerClient {
                 return new Server(
                         uri.getScheme() + "://" + uri.getHost() + (uri.getPort() < 0 ? "" : ":" + uri.getPort())
                                 + uri.getRawPath(),
-                        user == null ? null : "Basic " + Base64.getEncoder().encodeToString(user.getBytes(UTF_8)));
+                        user == null ? null : Http.basic(user));
             }
         } catch (URISyntaxException e) {
             // Reported below, since this message may contain a password.
         }
         throw new ConfigurationException(
-                EurekaProperties.PREFIX + ".servers",
-                "'" + url.replaceFirst("(?s)^(\\w+://)?.*@", "$1***@") + "'",
-                "URLs such as http://eureka-1:8761/eureka/");
+                EurekaProperties.PREFIX + ".servers", Http.printable(url), "URLs such as http://eureka-1:8761/eureka/");
     }
 
     boolean isEmpty() {

@@ -3,10 +3,10 @@ package io.gossip.agent.eureka;
 import static java.util.stream.Collectors.toSet;
 
 import io.gossip.GossipNode;
+import io.gossip.agent.internal.Offers;
 import io.gossip.discovery.Catalog;
 import io.gossip.discovery.ServiceInstance;
 import io.gossip.discovery.ServiceTags;
-import io.gossip.discovery.internal.ProxiedInstances;
 import io.gossip.serf.MemberStatus;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -42,13 +42,18 @@ final class StandIn {
     private @Nullable AllInstances listed;
     private volatile boolean complete;
 
-    StandIn(GossipNode node, OldServers oldServers, Duration warmUp, LongSupplier nanoTime, InstantSource clock) {
+    StandIn(
+            GossipNode node,
+            Offers offers,
+            OldServers oldServers,
+            Duration warmUp,
+            LongSupplier nanoTime,
+            InstantSource clock) {
         Supplier<String> name = () -> node.serf().self().name(); // changes after a conflict
-        ProxiedInstances cluster = new ProxiedInstances(node.serf());
         this.node = node;
         this.oldServers = oldServers;
-        this.leases = new Leases(name, cluster::check, nanoTime, clock);
-        this.agents = new Agents(name, cluster, leases);
+        this.leases = new Leases(name, offers.cluster()::check, nanoTime, clock);
+        this.agents = new Agents(name, offers, leases);
         this.listing = new FetchedRegistry(nanoTime, clock);
         this.warmUp = warmUp;
         this.nanoTime = nanoTime;

@@ -1,20 +1,20 @@
-package io.gossip.agent.eureka;
+package io.gossip.agent.internal;
 
 import io.gossip.runtime.LogLimiter;
 import java.time.Duration;
 import org.slf4j.Logger;
 
 /** Logs each kind of warning at most once a minute. Thread-safe. */
-final class Complaints {
+public final class Complaints {
 
     private final LogLimiter limiter = new LogLimiter(System::nanoTime, Duration.ofMinutes(1), 100);
     private final Logger log;
 
-    Complaints(Logger log) {
+    public Complaints(Logger log) {
         this.log = log;
     }
 
-    synchronized void warn(String kind, String message) {
+    public synchronized void warn(String kind, String message) {
         limiter.log(kind, "", more -> log.warn("{}{}", message, more == 0 ? "" : " (and " + more + " more like it)"));
     }
 }

@@ -7,6 +7,7 @@ import static io.gossip.agent.eureka.TestAgent.started;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.GossipNode;
+import io.gossip.agent.internal.Offers;
 import io.gossip.discovery.ServiceInstance;
 import java.time.Duration;
 import java.util.List;
@@ -118,8 +119,8 @@ class StandInIT {
         try (GossipNode a = node("a").start();
                 GossipNode b = node("b", a).start();
                 OldServers none = new OldServers(List.of())) {
-            StandIn atA = new StandIn(a, none, Duration.ofSeconds(40), clock::nanoTime, clock);
-            StandIn atB = new StandIn(b, none, Duration.ofSeconds(40), clock::nanoTime, clock);
+            StandIn atA = new StandIn(a, new Offers(a), none, Duration.ofSeconds(40), clock::nanoTime, clock);
+            StandIn atB = new StandIn(b, new Offers(b), none, Duration.ofSeconds(40), clock::nanoTime, clock);
             atA.leases().register(Registrations.instance("one"));
             clock.advance(Duration.ofSeconds(39));
             patiently().until(() -> {

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.gossip.Gossip;
 import io.gossip.GossipBuilder;
 import io.gossip.GossipNode;
+import io.gossip.agent.internal.Offers;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.URI;
@@ -33,6 +34,7 @@ final class TestAgent implements AutoCloseable {
         node = builder.start();
         server = new EurekaServer(
                 node,
+                new Offers(node),
                 new EurekaProperties(
                         true, 0, InetAddress.getLoopbackAddress(), password, true, List.of(servers), warmUp));
         server.start();

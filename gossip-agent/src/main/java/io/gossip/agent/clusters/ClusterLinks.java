@@ -1,0 +1,41 @@
+package io.gossip.agent.clusters;
+
+import io.gossip.GossipNode;
+import io.gossip.agent.internal.Offers;
+import io.micrometer.core.instrument.MeterRegistry;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.boot.ssl.SslBundles;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.core.env.Environment;
+
+/** Creates the exporter and the importer, if the properties ask for them. */
+@Configuration(proxyBeanMethods = false)
+public final class ClusterLinks {
+
+    /** Whether the agent exports or imports. Fails if one of those properties is invalid. */
+    public static boolean areConfigured(Binder binder) {
+        boolean imports = !ImportSettings.of(binder).isEmpty();
+        return ExportSettings.of(binder) != null || imports;
+    }
+
+    @Bean
+    @Nullable
+    ExportServer exportServer(GossipNode node, SslBundles bundles, MeterRegistry meters, Environment environment) {
+        ExportSettings settings = ExportSettings.of(Binder.get(environment));
+        return settings == null ? null : new ExportServer(node, settings, bundles, meters);
+    }
+
+    @Bean
+    @Nullable
+    Importer importer(
+            GossipNode node, Offers offers, SslBundles bundles, MeterRegistry meters, Environment environment) {
+        Binder binder = Binder.get(environment);
+        List<ImportSettings> imports = ImportSettings.of(binder);
+        return imports.isEmpty()
+                ? null
+                : new Importer(node, offers, imports, Room.forEach(imports.size(), binder), bundles, meters);
+    }
+}

@@ -1,0 +1,137 @@
+package io.gossip.agent.clusters;
+
+import static java.util.function.Predicate.not;
+
+import io.gossip.discovery.Catalog;
+import io.gossip.discovery.ServiceInstance;
+import io.gossip.serf.Member;
+import io.gossip.serf.MemberStatus;
+import io.gossip.spring.boot.internal.ImportedService;
+import io.gossip.spring.boot.internal.SelfReport;
+import java.net.URI;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides what other clusters see of this one. An importer replaces its whole list with an answer, so there is no export while
+ * instances may be missing from this agent's view. Not thread-safe.
+ */
+final class Export {
+
+    /** A restarted seed may first meet a few members, and the others a few seconds later. */
+    static final Duration WARM_UP = Duration.ofSeconds(10);
+
+    private static final String GRPC_PORT = "gRPC_port";
+
+    /** Importers of all releases rely on the names of these fields. */
+    record Entry(String id, String host, int port, boolean secure, Map<String, String> metadata) {}
+
+    private final ExportSettings settings;
+    private final BooleanSupplier fetching;
+    private final LongSupplier nanoTime;
+    private final long started;
+    private boolean hasMetOthers;
+    private boolean warm;
+
+    /** @param fetching whether the node still waits for the instances or the metadata of a member */
+    Export(ExportSettings settings, BooleanSupplier fetching, LongSupplier nanoTime) {
+        this.settings = settings;
+        this.fetching = fetching;
+        this.nanoTime = nanoTime;
+        this.started = nanoTime.getAsLong();
+    }
+
+    /**
+     * The instances of each exported service.
+     *
+     * @param members including this node
+     * @return null if this agent does not know them
+     */
+    @Nullable
+    Map<String, List<Entry>> of(List<Member> members, Catalog catalog) {
+        Map<String, List<Entry>> services = new TreeMap<>();
+        boolean seesAny = false;
+        for (String service : settings.services()) {
+            List<ServiceInstance> own = instancesOf(service, catalog);
+            URI gateway = settings.gateways().get(service);
+            services.put(service, gateway == null ? entries(own) : gateway(gateway, entries(own)));
+            seesAny |= own.stream().anyMatch(not(ServiceInstance::suspected));
+        }
+        boolean alone = members.stream().filter(Export::answers).limit(2).count() < 2;
+        hasMetOthers |= !alone;
+        if (alone && !seesAny && (!hasMetOthers || members.stream().anyMatch(Export::isLost))) {
+            return null;
+        }
+        warm = warm
+                || nanoTime.getAsLong() - started >= WARM_UP.toNanos()
+                || (services.values().stream().noneMatch(List::isEmpty) && !fetching.getAsBoolean());
+        return warm ? services : null;
+    }
+
+    private static boolean answers(Member member) {
+        return member.status() == MemberStatus.ALIVE && !member.suspected();
+    }
+
+    private static boolean isLost(Member member) {
+        return member.status() == MemberStatus.FAILED || (member.status() == MemberStatus.ALIVE && member.suspected());
+    }
+
+    /** As for callers, another case counts if no service has the exact name. */
+    private static List<ServiceInstance> instancesOf(String service, Catalog catalog) {
+        String listed = catalog.instances(service).isEmpty()
+                ? catalog.services().stream()
+                        .filter(service::equalsIgnoreCase)
+                        .findFirst()
+                        .orElse(service)
+                : service;
+        return catalog.instances(listed).stream()
+                .filter(not(ImportedService::isImported))
+                .toList();
+    }
+
+    /** Leaves out suspected instances, as callers in this cluster do, unless they are the majority. */
+    private static List<Entry> entries(List<ServiceInstance> instances) {
+        boolean keepsSuspected =
+                2 * instances.stream().filter(ServiceInstance::suspected).count() > instances.size();
+        return instances.stream()
+                .filter(instance -> keepsSuspected || !instance.suspected())
+                .map(Export::entry)
+                .sorted(Comparator.comparing(Entry::id))
+                .toList();
+    }
+
+    private static Entry entry(ServiceInstance instance) {
+        Map<String, String> metadata = instance.metadata();
+        if (instance.suspected()) {
+            metadata = new TreeMap<>(metadata);
+            metadata.put(SelfReport.UNHEALTHY, "true");
+        }
+        return new Entry(instance.instanceId(), instance.host(), instance.port(), instance.secure(), metadata);
+    }
+
+    /** A gateway is listed while it has an instance to call, and is as healthy as the best of them. */
+    private static List<Entry> gateway(URI url, List<Entry> behind) {
+        List<Entry> open = behind.stream()
+                .filter(any -> !SelfReport.of(any.metadata).hintedOnly())
+                .toList();
+        if (open.isEmpty()) {
+            return List.of();
+        }
+        boolean secure = url.getScheme().equalsIgnoreCase("https");
+        int port = url.getPort() > 0 ? url.getPort() : secure ? 443 : 80;
+        Map<String, String> metadata = new TreeMap<>();
+        if (open.stream().allMatch(any -> SelfReport.of(any.metadata).unhealthy())) {
+            metadata.put(SelfReport.UNHEALTHY, "true");
+        }
+        if (open.stream().flatMap(any -> any.metadata.keySet().stream()).anyMatch(GRPC_PORT::equalsIgnoreCase)) {
+            metadata.put(GRPC_PORT, Integer.toString(port));
+        }
+        return List.of(new Entry(url.getAuthority(), url.getHost(), port, secure, metadata));
+    }
+}

@@ -1,0 +1,82 @@
+package io.gossip.agent.clusters;
+
+import io.gossip.agent.internal.Http;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.HttpURLConnection;
+import java.net.URI;
+import java.util.zip.GZIPInputStream;
+import javax.net.ssl.HttpsURLConnection;
+import javax.net.ssl.SSLSocketFactory;
+import org.jspecify.annotations.Nullable;
+import org.springframework.boot.ssl.SslBundle;
+import org.springframework.boot.ssl.SslBundles;
+import org.springframework.http.HttpHeaders;
+
+/** Asks an {@link ExportServlet} for its next version. Used by one thread. */
+final class ExportClient {
+
+    private static final int TIMEOUT_MILLIS =
+            (int) ExportServlet.LONGEST_WAIT.multipliedBy(2).toMillis();
+
+    /** One version of an export. */
+    @SuppressWarnings("ArrayRecordComponent") // never compared
+    record Download(@Nullable String tag, byte[] json) {}
+
+    private final @Nullable String password;
+    private volatile SSLSocketFactory sockets = HttpsURLConnection.getDefaultSSLSocketFactory();
+
+    ExportClient(ImportSettings settings, SslBundles bundles) {
+        this.password = settings.password();
+        if (!settings.bundle().isEmpty()) {
+            use(Values.bundle(
+                    bundles, ImportSettings.PREFIX + "." + settings.name() + ".ssl-bundle", settings.bundle()));
+            bundles.addBundleUpdateHandler(settings.bundle(), this::use);
+        }
+    }
+
+    private void use(SslBundle bundle) {
+        sockets = bundle.createSslContext().getSocketFactory();
+    }
+
+    /**
+     * Waits for the next version.
+     *
+     * @param known the tag of the version that this agent has; null to get an answer at once
+     * @return null if that version is still current
+     */
+    @Nullable
+    Download next(URI url, @Nullable String known) throws IOException {
+        HttpsURLConnection connection = (HttpsURLConnection) url.toURL().openConnection();
+        connection.setSSLSocketFactory(sockets);
+        connection.setInstanceFollowRedirects(false);
+        connection.setConnectTimeout(TIMEOUT_MILLIS);
+        connection.setReadTimeout(TIMEOUT_MILLIS);
+        connection.setRequestProperty(HttpHeaders.ACCEPT_ENCODING, "gzip");
+        if (known != null) {
+            connection.setRequestProperty(HttpHeaders.IF_NONE_MATCH, known);
+        }
+        if (password != null) {
+            connection.setRequestProperty(HttpHeaders.AUTHORIZATION, Http.basic("importer:" + password));
+        }
+        int status = connection.getResponseCode();
+        if (status == HttpURLConnection.HTTP_NOT_MODIFIED && known != null) {
+            return null;
+        }
+        if (status != HttpURLConnection.HTTP_OK) {
+            connection.disconnect();
+            throw new IOException(
+                    switch (status) {
+                        case HttpURLConnection.HTTP_UNAUTHORIZED -> "the password is missing or wrong";
+                        case HttpURLConnection.HTTP_UNAVAILABLE ->
+                            "it is starting or stopping, or reaches no member of its cluster";
+                        default -> "status " + status;
+                    });
+        }
+        try (InputStream in = connection.getInputStream();
+                InputStream plain = "gzip".equals(connection.getContentEncoding()) ? new GZIPInputStream(in) : in) {
+            return new Download(
+                    connection.getHeaderField(HttpHeaders.ETAG), plain.readNBytes(ExportReader.MAX_ANSWER_BYTES + 1));
+        }
+    }
+}

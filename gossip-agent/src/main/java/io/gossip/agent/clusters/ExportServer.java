@@ -1,0 +1,123 @@
+package io.gossip.agent.clusters;
+
+import io.gossip.GossipNode;
+import io.gossip.discovery.Catalog;
+import io.gossip.runtime.ConfigurationException;
+import io.gossip.serf.Member;
+import io.gossip.serf.MemberStatus;
+import io.gossip.serf.internal.Attached;
+import io.micrometer.core.instrument.Counter;
+import io.micrometer.core.instrument.MeterRegistry;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.boot.ssl.SslBundles;
+import org.springframework.boot.ssl.SslStoreBundle;
+import org.springframework.boot.tomcat.servlet.TomcatServletWebServerFactory;
+import org.springframework.boot.web.server.Ssl;
+import org.springframework.boot.web.server.WebServer;
+import org.springframework.context.SmartLifecycle;
+
+/** Serves the export while the node runs. It has a web server of its own, so that other clusters reach nothing else. */
+final class ExportServer implements SmartLifecycle {
+
+    private static final Logger log = LoggerFactory.getLogger(ExportServer.class);
+
+    private record Running(WebServer web, ExportServlet servlet, Ticks ticks) {}
+
+    private final GossipNode node;
+    private final ExportSettings settings;
+    private final SslBundles bundles;
+    private final Counter refused;
+    private volatile @Nullable Running running;
+
+    /** What the last export was made of. Both stay the same objects until they change. */
+    private @Nullable List<Member> seenMembers;
+
+    private @Nullable Catalog seenCatalog;
+
+    ExportServer(GossipNode node, ExportSettings settings, SslBundles bundles, MeterRegistry meters) {
+        this.node = node;
+        this.settings = settings;
+        this.bundles = bundles;
+        this.refused = Counter.builder("gossip.export.refused")
+                .description("Requests for the export with a missing or wrong password")
+                .register(meters);
+    }
+
+    @Override
+    public void start() {
+        TomcatServletWebServerFactory factory = new TomcatServletWebServerFactory(settings.port());
+        factory.setAddress(settings.address());
+        factory.setSsl(ssl());
+        factory.setSslBundles(bundles);
+        ExportServlet servlet = new ExportServlet(settings.password(), refused);
+        WebServer web = factory.getWebServer(
+                context -> context.addServlet("export", servlet).addMapping("/"));
+        web.start();
+        log.info("Exporting {} on HTTPS port {}", String.join(", ", settings.services()), web.getPort());
+        Export export = new Export(settings, this::isFetching, System::nanoTime);
+        running = new Running(web, servlet, new Ticks("gossip-export", () -> update(export, servlet)));
+    }
+
+    /** Without a truststore, Tomcat would accept a client certificate from any public authority. */
+    private Ssl ssl() {
+        String property = ExportSettings.PREFIX + "ssl-bundle";
+        SslStoreBundle stores =
+                Values.bundle(bundles, property, settings.bundle()).getStores();
+        if (stores.getKeyStore() == null) {
+            throw new ConfigurationException(
+                    property, "'" + settings.bundle() + "'", "a bundle with a certificate and its key");
+        }
+        if (settings.password() == null && stores.getTrustStore() == null) {
+            throw new ConfigurationException(
+                    ExportSettings.PREFIX + "password",
+                    "missing",
+                    "a password, unless the bundle '" + settings.bundle()
+                            + "' has a truststore for the importers' certificates");
+        }
+        Ssl ssl = Ssl.forBundle(settings.bundle());
+        ssl.setClientAuth(settings.password() == null ? Ssl.ClientAuth.NEED : Ssl.ClientAuth.NONE);
+        return ssl;
+    }
+
+    /** A node that has left hears of no more changes. */
+    @SuppressWarnings("ReferenceEquality") // see the fields
+    private void update(Export export, ExportServlet servlet) {
+        List<Member> members = node.serf().members();
+        Catalog catalog = node.catalog().current();
+        if (members != seenMembers || catalog != seenCatalog) {
+            Map<String, List<Export.Entry>> services =
+                    node.serf().self().status() == MemberStatus.ALIVE ? export.of(members, catalog) : null;
+            servlet.publish(services);
+            seenMembers = members;
+            seenCatalog = services == null ? null : catalog;
+        }
+    }
+
+    private boolean isFetching() {
+        var now = node.serf().attachments().current();
+        return Stream.concat(now.metadata().all().stream(), now.instances().all().stream())
+                .anyMatch(attached -> attached.state() == Attached.State.AWAITED);
+    }
+
+    @Override
+    public void stop() {
+        Running now = running;
+        running = null;
+        if (now != null) {
+            now.ticks.close();
+            now.servlet.publish(null); // sends waiting importers to the next agent
+            now.web.stop();
+            now.web.destroy();
+        }
+    }
+
+    @Override
+    public boolean isRunning() {
+        return running != null;
+    }
+}

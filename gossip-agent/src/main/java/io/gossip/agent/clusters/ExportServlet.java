@@ -1,0 +1,131 @@
+package io.gossip.agent.clusters;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.gossip.agent.internal.Complaints;
+import io.gossip.agent.internal.Http;
+import io.micrometer.core.instrument.Counter;
+import jakarta.servlet.http.HttpServlet;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.servlet.http.HttpServletResponse;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
+import org.springframework.http.HttpHeaders;
+import org.springframework.util.DigestUtils;
+import tools.jackson.databind.json.JsonMapper;
+
+/**
+ * Answers {@code GET /v1/services} with the whole export. A request that names the current version in {@code If-None-Match}
+ * waits for the next one, and otherwise gets the status 304, which tells the importer that its list is still right.
+ */
+final class ExportServlet extends HttpServlet {
+
+    static final String PATH = "/v1/services";
+
+    static final Duration LONGEST_WAIT = Duration.ofSeconds(3);
+
+    /** Written and compressed once, however many importers ask. */
+    private static final class Version {
+
+        private final @Nullable Map<String, List<Export.Entry>> services;
+        private final byte[] json;
+        private final byte[] compressed;
+        private final String tag;
+        private final CountDownLatch replaced = new CountDownLatch(1);
+
+        Version(@Nullable Map<String, List<Export.Entry>> services) {
+            this.services = services;
+            // By way of a string, whose encoder replaces half a surrogate pair.
+            this.json = JsonMapper.shared()
+                    .writeValueAsString(Map.of("services", Objects.requireNonNullElse(services, Map.of())))
+                    .getBytes(UTF_8);
+            this.compressed = Http.gzip(json);
+            this.tag = '"' + DigestUtils.md5DigestAsHex(json) + '"';
+        }
+    }
+
+    private final @Nullable String password;
+    private final Counter refused;
+    private final Complaints complaints = new Complaints(LoggerFactory.getLogger(ExportServlet.class));
+    private volatile Version current = new Version(null);
+
+    /** @param password null if the web server checks client certificates */
+    ExportServlet(@Nullable String password, Counter refused) {
+        this.password = password;
+        this.refused = refused;
+    }
+
+    /** Called by one thread at a time, with null while this agent does not know the services. */
+    void publish(@Nullable Map<String, List<Export.Entry>> services) {
+        Version before = current;
+        if (!Objects.equals(services, before.services)) {
+            current = new Version(services);
+            before.replaced.countDown();
+        }
+    }
+
+    @Override
+    protected void service(HttpServletRequest request, HttpServletResponse response) throws IOException {
+        if (password != null && !Http.hasPassword(request.getHeader(HttpHeaders.AUTHORIZATION), password)) {
+            refused.increment();
+            complaints.warn(
+                    "password",
+                    "Refused the export to " + request.getRemoteAddr() + ": the password is missing or wrong");
+            response.setHeader(HttpHeaders.WWW_AUTHENTICATE, "Basic realm=\"Gossip\"");
+            response.setStatus(HttpServletResponse.SC_UNAUTHORIZED);
+        } else if (!request.getMethod().equals("GET")
+                || !request.getRequestURI().equals(PATH)) {
+            response.setStatus(HttpServletResponse.SC_NOT_FOUND);
+        } else {
+            answer(request, response);
+        }
+    }
+
+    private void answer(HttpServletRequest request, HttpServletResponse response) throws IOException {
+        // A proxy that compresses marks the tag as weak.
+        String known = Objects.toString(request.getHeader(HttpHeaders.IF_NONE_MATCH), "")
+                .replace("W/", "");
+        Version version = newerThan(known);
+        response.setHeader(HttpHeaders.CACHE_CONTROL, "no-store");
+        if (version.services == null) {
+            response.setStatus(HttpServletResponse.SC_SERVICE_UNAVAILABLE);
+            return;
+        }
+        response.setHeader(HttpHeaders.ETAG, version.tag);
+        if (version.tag.equals(known)) {
+            response.setStatus(HttpServletResponse.SC_NOT_MODIFIED);
+            return;
+        }
+        boolean gzip =
+                String.valueOf(request.getHeader(HttpHeaders.ACCEPT_ENCODING)).contains("gzip");
+        if (gzip) {
+            response.setHeader(HttpHeaders.CONTENT_ENCODING, "gzip");
+        }
+        byte[] body = gzip ? version.compressed : version.json;
+        response.setContentType("application/json");
+        response.setContentLength(body.length);
+        response.getOutputStream().write(body);
+    }
+
+    /** The current version, after a wait if the importer has it. */
+    private Version newerThan(String known) {
+        Version version = current;
+        try {
+            return version.services != null
+                            && version.tag.equals(known)
+                            && version.replaced.await(LONGEST_WAIT.toNanos(), TimeUnit.NANOSECONDS)
+                    ? current
+                    : version;
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return version;
+        }
+    }
+}

@@ -1,0 +1,96 @@
+package io.gossip.agent.clusters;
+
+import io.gossip.agent.internal.Http;
+import io.gossip.runtime.ConfigurationException;
+import io.gossip.spring.boot.internal.ServiceSettings;
+import java.net.URI;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import org.springframework.boot.context.properties.bind.Bindable;
+import org.springframework.boot.context.properties.bind.Binder;
+
+/**
+ * The properties {@code gossip.agent.imports.<name>.*}.
+ *
+ * @param services must be named, so that the other cluster cannot choose the names under which it appears here
+ * @param bundle empty for the truststore of the JVM
+ */
+record ImportSettings(
+        String name,
+        List<URI> urls,
+        List<String> services,
+        String bundle,
+        @Nullable String password) {
+
+    static final String PREFIX = "gossip.agent.imports";
+
+    /** Serves to find the names: Kubernetes may set other variables with this prefix. */
+    record Mention(
+            @Nullable List<String> urls,
+            @Nullable List<String> services,
+            @Nullable String password) {}
+
+    static List<ImportSettings> of(Binder binder) {
+        List<ImportSettings> imports = new ArrayList<>();
+        // An environment variable spells us-west as uswest, and adds to the same import.
+        binder.bind(PREFIX, Bindable.mapOf(String.class, Mention.class)).orElse(Map.of()).keySet().stream()
+                .sorted(Comparator.comparing(String::length).reversed())
+                .forEach(name -> {
+                    if (imports.stream().noneMatch(known -> ServiceSettings.areAlike(known.name, name))) {
+                        imports.add(of(binder, name.toLowerCase(Locale.ROOT)));
+                    }
+                });
+        return imports;
+    }
+
+    private static ImportSettings of(Binder binder, String name) {
+        if (!name.matches("[a-z0-9]+(-[a-z0-9]+)*")) {
+            throw new ConfigurationException(
+                    PREFIX, "named '" + name + "'", "named with letters, digits and '-', such as us-west");
+        }
+        String prefix = PREFIX + "." + name + ".";
+        List<URI> urls = Values.list(binder, prefix + "urls").stream()
+                .map(text -> url(prefix, text))
+                .toList();
+        if (urls.isEmpty()) {
+            throw invalidUrls(prefix, "missing");
+        }
+        List<String> services = Values.services(binder, prefix + "services");
+        if (services.isEmpty()) {
+            throw new ConfigurationException(prefix + "services", "missing", "the names of the services to import");
+        }
+        String bundle = Values.text(binder, prefix + "ssl-bundle");
+        return new ImportSettings(name, urls, services, bundle, Values.password(binder, prefix + "password"));
+    }
+
+    /** A path is kept, since a proxy may stand before the exporter. */
+    private static URI url(String prefix, String text) {
+        URI url = Values.url(text.replaceFirst("/*$", ExportServlet.PATH), "https");
+        if (url == null) {
+            throw invalidUrls(prefix, Http.printable(text));
+        }
+        return url;
+    }
+
+    private static ConfigurationException invalidUrls(String prefix, String value) {
+        return new ConfigurationException(
+                prefix + "urls",
+                value,
+                "the URLs of the exporting agents, with https and no password, such as https://seed1.west:7990");
+    }
+
+    /** The name of an imported service in this cluster. */
+    String localName(String service) {
+        return service + "-" + name;
+    }
+
+    /** Leaves out the password. */
+    @Override
+    public String toString() {
+        return "ImportSettings[" + name + "]";
+    }
+}

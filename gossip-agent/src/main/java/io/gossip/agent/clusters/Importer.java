@@ -1,0 +1,169 @@
+package io.gossip.agent.clusters;
+
+import static java.util.function.Predicate.not;
+
+import io.gossip.GossipNode;
+import io.gossip.agent.internal.Complaints;
+import io.gossip.agent.internal.Offers;
+import io.gossip.discovery.Catalog;
+import io.gossip.discovery.internal.ProxiedInstance;
+import io.gossip.serf.Member;
+import io.gossip.spring.boot.internal.ImportedService;
+import io.micrometer.core.instrument.Counter;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.TimeGauge;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import org.slf4j.LoggerFactory;
+import org.springframework.boot.ssl.SslBundles;
+import org.springframework.context.SmartLifecycle;
+import org.springframework.util.function.SingletonSupplier;
+
+/**
+ * Offers the services of other clusters to the members of this one. Each link has a thread of its own, so a cluster that does
+ * not answer delays neither the start nor another import.
+ */
+final class Importer implements SmartLifecycle {
+
+    /** Every offer travels to all members, so the changes of all imports are collected for this long after one. */
+    private static final Duration BETWEEN_OFFERS = Duration.ofMillis(200);
+
+    private final GossipNode node;
+    private final Offers offers;
+    private final Map<Link, List<ServiceCopy>> imports = new LinkedHashMap<>();
+    private final Complaints complaints = new Complaints(LoggerFactory.getLogger(Importer.class));
+    private volatile List<Ticks> threads = List.of();
+    private long offeredNanos = System.nanoTime() - BETWEEN_OFFERS.toNanos();
+    private Catalog seenCatalog = Catalog.EMPTY;
+    private Set<String> localServices = Set.of();
+
+    Importer(
+            GossipNode node,
+            Offers offers,
+            List<ImportSettings> all,
+            Room room,
+            SslBundles bundles,
+            MeterRegistry meters) {
+        this.node = node;
+        this.offers = offers;
+        for (ImportSettings settings : all) {
+            imports.put(
+                    link(settings, room, bundles, meters),
+                    settings.services().stream()
+                            .map(service -> new ServiceCopy(settings.localName(service), settings.name()))
+                            .toList());
+        }
+    }
+
+    private Link link(ImportSettings settings, Room room, SslBundles bundles, MeterRegistry meters) {
+        Counter errors = Counter.builder("gossip.import.errors")
+                .description("Requests to another cluster that failed, and parts of its answers that were left out")
+                .tag("import", settings.name())
+                .register(meters);
+        ExportReader reader = new ExportReader(settings, room, (service, reason) -> {
+            errors.increment();
+            complaints.warn(
+                    settings.localName(service),
+                    "Cannot import all of " + service + " from " + settings.name() + ": " + reason);
+        });
+        Link link = new Link(
+                settings, new ExportClient(settings, bundles)::next, reader, errors::increment, System::nanoTime);
+        TimeGauge.builder(
+                        "gossip.import.age",
+                        link,
+                        TimeUnit.MILLISECONDS,
+                        any -> any.age().toMillis())
+                .description("Time since this agent last heard from another cluster")
+                .tag("import", settings.name())
+                .register(meters);
+        return link;
+    }
+
+    @Override
+    public void start() {
+        List<Ticks> started = new ArrayList<>(List.of(new Ticks("gossip-imports", this::offer)));
+        imports.keySet().forEach(link -> started.add(new Ticks("gossip-link", link::ask)));
+        threads = started;
+    }
+
+    private void offer() {
+        if (System.nanoTime() - offeredNanos < BETWEEN_OFFERS.toNanos()) {
+            return;
+        }
+        long now = System.currentTimeMillis();
+        Supplier<Map<String, List<ServiceCopy.Peer>>> peers = SingletonSupplier.of(this::peers);
+        List<ProxiedInstance> all = new ArrayList<>();
+        imports.forEach((link, copies) -> copies.forEach(copy -> {
+            List<ProxiedInstance> listed = link.instancesOf(copy.service());
+            if (listed != null) {
+                copy.confirm(listed, now - link.age().toMillis());
+            } else {
+                copy.follow(peers.get().getOrDefault(copy.service(), List.of()), now);
+            }
+            if (localServices().contains(copy.service())) {
+                complaints.warn(
+                        copy.service(),
+                        "Not offering the imported " + copy.service()
+                                + ", because a service of this cluster has that name");
+            } else {
+                all.addAll(copy.entries());
+            }
+        }));
+        if (offers.replace(Offers.Part.IMPORTS, all)) {
+            offeredNanos = System.nanoTime();
+        }
+    }
+
+    /** What the other agents offer, by service. A suspected one may be frozen, and still say that it is linked. */
+    private Map<String, List<ServiceCopy.Peer>> peers() {
+        Map<String, List<ServiceCopy.Peer>> peers = new HashMap<>();
+        offers.cluster().byMember().forEach((agent, entries) -> {
+            if (agent.equals(node.serf().self().name())
+                    || node.serf().member(agent).map(Member::suspected).orElse(true)) {
+                return;
+            }
+            Map<String, List<ProxiedInstance>> imported = entries.stream()
+                    .filter(entry -> entry.metadata().containsKey(ImportedService.IMPORTED_FROM))
+                    .collect(Collectors.groupingBy(ProxiedInstance::service));
+            entries.forEach(entry -> ImportedService.of(entry)
+                    .ifPresent(note -> peers.computeIfAbsent(note.service(), service -> new ArrayList<>())
+                            .add(new ServiceCopy.Peer(
+                                    note.confirmedMillis(), imported.getOrDefault(note.service(), List.of())))));
+        });
+        return peers;
+    }
+
+    /** The services that have an instance in this cluster. Callers ignore the case of a name. */
+    @SuppressWarnings("ReferenceEquality") // the catalog is the same object until a service changes
+    private Set<String> localServices() {
+        Catalog catalog = node.catalog().current();
+        if (catalog != seenCatalog) {
+            seenCatalog = catalog;
+            localServices = catalog.services().stream()
+                    .filter(service -> catalog.instances(service).stream().anyMatch(not(ImportedService::isImported)))
+                    .collect(Collectors.toCollection(() -> new TreeSet<>(String.CASE_INSENSITIVE_ORDER)));
+        }
+        return localServices;
+    }
+
+    /** The instances stay until the node has left. */
+    @Override
+    public void stop() {
+        threads.forEach(Ticks::close);
+        threads = List.of();
+    }
+
+    @Override
+    public boolean isRunning() {
+        return !threads.isEmpty();
+    }
+}

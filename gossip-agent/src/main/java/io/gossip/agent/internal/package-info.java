@@ -1,0 +1,5 @@
+/** What the stand-in for Eureka and the links between clusters share. Start with {@code Offers}. */
+@NullMarked
+package io.gossip.agent.internal;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,108 @@
+package io.gossip.agent.clusters;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+
+import io.gossip.runtime.ConfigurationException;
+import java.net.URI;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.core.env.SystemEnvironmentPropertySource;
+import org.springframework.mock.env.MockEnvironment;
+
+/** The properties of exports and imports. */
+class ClusterLinksTest {
+
+    private final MockEnvironment environment = new MockEnvironment();
+
+    @Test
+    void nothingIsExportedOrImportedByDefault() {
+        set("export.port=7990;export.services=");
+        variables(Map.of(
+                "GOSSIP_AGENT_IMPORTS_SERVICE_HOST", "10.0.0.1", "GOSSIP_AGENT_EXPORT_SERVICE_HOST", "10.0.0.1"));
+
+        assertThat(ClusterLinks.areConfigured(binder())).isFalse();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"GOSSIP_AGENT_IMPORTS_USWEST_PASSWORD", "GOSSIP_AGENT_IMPORTS_US_WEST_PASSWORD"})
+    void aVariableAddsThePasswordToAnImportOfAFile(String variable) {
+        set(
+                "imports.US-West.urls= 'https://a:7990/' , https://b/west,;imports.us-west.services=billing, Billing ,stock");
+        variables(Map.of(variable, "secret\n"));
+
+        assertThat(ImportSettings.of(binder()))
+                .containsExactly(new ImportSettings(
+                        "us-west",
+                        List.of(URI.create("https://a:7990/v1/services"), URI.create("https://b/west/v1/services")),
+                        List.of("billing", "stock"),
+                        "",
+                        "secret"))
+                .asString()
+                .doesNotContain("secret");
+    }
+
+    @Test
+    void aVariableNamesTheGatewayOfAService() {
+        set("export.services=order-service;export.ssl-bundle=b;export.password=secret");
+        variables(Map.of("GOSSIP_AGENT_EXPORT_GATEWAYS_ORDER_SERVICE", "https://gate/"));
+
+        assertThat(ExportSettings.of(binder()).gateways())
+                .isEqualTo(Map.of("order-service", URI.create("https://gate/")));
+        assertThat(ExportSettings.of(binder()).toString()).doesNotContain("secret");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            export.services=*                                   | export.services
+            export.ssl-bundle=                                  | export.ssl-bundle
+            export.port=70000                                   | export.port
+            export.password=                                    | export.password
+            export.gateways.stock=https://gate                  | export.gateways.stock
+            export.gateways.billing=https://gate/billing        | export.gateways.billing
+            export.gateways.billing=https://me:secret@gate      | export.gateways.billing
+            imports.west.urls=                                  | imports.west.urls
+            imports.west.urls=http://a                          | imports.west.urls
+            imports.west.urls=a:7990                            | imports.west.urls
+            imports.west.urls=https://me:secret@a               | imports.west.urls
+            imports.west.services=                              | imports.west.services
+            imports.west.password=                              | imports.west.password
+            imports.east.password=secret                        | imports.east.urls
+            """)
+    void anInvalidValueIsRejectedWithItsPropertyAndNoPassword(String setting, String property) {
+        set("export.services=billing;export.ssl-bundle=b;imports.west.urls=https://a;imports.west.services=billing;"
+                + setting);
+
+        assertThatExceptionOfType(ConfigurationException.class)
+                .isThrownBy(() -> ClusterLinks.areConfigured(binder()))
+                .withMessageContaining("gossip.agent." + property)
+                .withMessageNotContaining("secret");
+    }
+
+    @Test
+    void theImportsLeaveRoomForEachOtherAndForEurekaClients() {
+        assertThat(Room.forEach(2, binder())).isEqualTo(new Room(2_000, 2_500_000));
+        set("eureka.enabled=true");
+        assertThat(Room.forEach(2, binder())).isEqualTo(new Room(400, 500_000));
+    }
+
+    private void set(String settings) {
+        Stream.of(settings.split(";"))
+                .map(setting -> setting.split("=", 2))
+                .forEach(pair -> environment.setProperty("gossip.agent." + pair[0], pair[1]));
+    }
+
+    private void variables(Map<String, Object> variables) {
+        environment.getPropertySources().addFirst(new SystemEnvironmentPropertySource("systemEnvironment", variables));
+    }
+
+    private Binder binder() {
+        return Binder.get(environment);
+    }
+}

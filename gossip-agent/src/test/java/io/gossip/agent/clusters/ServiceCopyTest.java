@@ -1,0 +1,130 @@
+package io.gossip.agent.clusters;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.gossip.discovery.internal.ProxiedInstance;
+import io.gossip.spring.boot.internal.ImportedService;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** Two or three agents that import one service, and what callers get from all of them together. */
+class ServiceCopyTest {
+
+    private long millis = 1_800_000_000_000L;
+    private final List<ServiceCopy> agents = new ArrayList<>(List.of(started(), started()));
+
+    @Test
+    void aListIsMarkedAsStaleAfterTenSecondsAndWithdrawnAfterAnHour() {
+        step(List.of("x"), Set.of(0, 1));
+
+        millis += Link.STALE_AFTER.toMillis() - 1_000;
+        step(List.of(), Set.of());
+        assertThat(seen()).isEqualTo(Map.of("x", false));
+
+        millis += Duration.ofMinutes(59).toMillis();
+        step(List.of(), Set.of());
+        assertThat(seen()).isEqualTo(Map.of("x", true));
+
+        millis += Duration.ofMinutes(1).toMillis();
+        step(List.of(), Set.of());
+        assertThat(seen()).isEmpty();
+    }
+
+    @Test
+    void nothingIsSentToTheMembersWhileNothingChanges() {
+        for (Set<Integer> linked : List.of(Set.of(0, 1), Set.of(0), Set.<Integer>of())) {
+            millis += Link.STALE_AFTER.toMillis();
+            step(List.of("x"), linked);
+            List<List<ProxiedInstance>> before =
+                    agents.stream().map(ServiceCopy::entries).toList();
+
+            millis += Link.STALE_AFTER.toMillis();
+            step(List.of("x"), linked);
+
+            assertThat(agents).extracting(ServiceCopy::entries).isEqualTo(before);
+        }
+    }
+
+    /** The plain alternative is one agent that never restarts, and hears whatever any of the others hears. */
+    @Test
+    void callersSeeTheLastListThatAnyAgentHasHeardWhateverFailsAndRestarts() {
+        for (int seed = 0; seed < 300; seed++) {
+            SplittableRandom random = new SplittableRandom(seed);
+            agents.clear();
+            agents.addAll(List.of(started(), started(), started()).subList(0, random.nextInt(2, 4)));
+            List<String> lastHeard = List.of();
+            for (int round = 0; round < 30; round++) {
+                millis += random.nextInt(11_000, 60_000);
+                List<String> truth = Stream.of("w", "x", "y", "z")
+                        .filter(any -> random.nextBoolean())
+                        .toList();
+                Set<Integer> linked = IntStream.range(0, agents.size())
+                        .filter(any -> random.nextInt(3) == 0)
+                        .boxed()
+                        .collect(Collectors.toSet());
+                lastHeard = linked.isEmpty() ? lastHeard : truth;
+                step(truth, linked);
+                Map<String, Boolean> expected =
+                        lastHeard.stream().collect(Collectors.toMap(id -> id, id -> linked.isEmpty()));
+                assertThat(seen()).as("seed %d, round %d", seed, round).isEqualTo(expected);
+
+                agents.set(random.nextInt(agents.size()), started());
+                assertThat(seen().keySet())
+                        .as("seed %d, restart %d", seed, round)
+                        .isEqualTo(expected.keySet());
+                step(truth, linked);
+            }
+        }
+    }
+
+    /** Gives each agent a few turns. */
+    private void step(List<String> truth, Set<Integer> linked) {
+        for (int turn = 0; turn < 3 * agents.size(); turn++) {
+            millis++;
+            ServiceCopy agent = agents.get(turn % agents.size());
+            if (linked.contains(turn % agents.size())) {
+                agent.confirm(truth.stream().map(ServiceCopyTest::instance).toList(), millis);
+            } else {
+                agent.follow(
+                        agents.stream()
+                                .filter(other -> !other.equals(agent))
+                                .map(ServiceCopyTest::asPeer)
+                                .toList(),
+                        millis);
+            }
+        }
+    }
+
+    private static ServiceCopy.Peer asPeer(ServiceCopy agent) {
+        List<ProxiedInstance> entries = agent.entries();
+        return new ServiceCopy.Peer(
+                ImportedService.of(entries.get(0)).orElseThrow().confirmedMillis(), entries.subList(1, entries.size()));
+    }
+
+    /** Whether each instance is stale, by its id. */
+    private Map<String, Boolean> seen() {
+        return agents.stream()
+                .flatMap(agent -> asPeer(agent).instances().stream())
+                .collect(Collectors.toMap(ProxiedInstance::id, any -> any, ProxiedInstance::orLater))
+                .values()
+                .stream()
+                .collect(Collectors.toMap(ProxiedInstance::id, any -> ImportedService.isStale(any.metadata())));
+    }
+
+    private static ServiceCopy started() {
+        return new ServiceCopy("billing-west", "west");
+    }
+
+    private static ProxiedInstance instance(String id) {
+        return new ProxiedInstance(
+                "billing-west", id, id, "", 80, false, "UP", ServiceCopy.LINKED_VERSION, Map.of(), Map.of());
+    }
+}
