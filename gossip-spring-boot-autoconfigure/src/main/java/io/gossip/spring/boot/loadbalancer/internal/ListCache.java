@@ -19,12 +19,13 @@ public final class ListCache<T> {
     private record Entry<T>(
             List<ServiceInstance> instances,
             long version,
+            @Nullable Object context,
             T result,
             @Nullable Entry<T> older) {
 
         Entry<T> newest(int count) {
             return new Entry<>(
-                    instances, version, result, older == null || count == 1 ? null : older.newest(count - 1));
+                    instances, version, context, result, older == null || count == 1 ? null : older.newest(count - 1));
         }
     }
 
@@ -36,20 +37,29 @@ public final class ListCache<T> {
     }
 
     public T of(List<ServiceInstance> instances) {
-        return of(instances, 0);
+        return of(instances, 0, null);
     }
 
     /** The version must change whenever the function may return something else for the same list. */
-    @SuppressWarnings("ReferenceEquality")
     public T of(List<ServiceInstance> instances, long version) {
+        return of(instances, version, null);
+    }
+
+    /** The context must be another object whenever the function may return something else for the same list. */
+    public T in(Object context, List<ServiceInstance> instances) {
+        return of(instances, 0, context);
+    }
+
+    @SuppressWarnings("ReferenceEquality")
+    private T of(List<ServiceInstance> instances, long version, @Nullable Object context) {
         Entry<T> known = newest;
         for (Entry<T> entry = known; entry != null; entry = entry.older) {
-            if (entry.instances == instances && entry.version == version) {
+            if (entry.instances == instances && entry.version == version && entry.context == context) {
                 return entry.result;
             }
         }
         T result = function.apply(instances);
-        newest = new Entry<>(instances, version, result, known).newest(SIZE);
+        newest = new Entry<>(instances, version, context, result, known).newest(SIZE);
         return result;
     }
 }

@@ -84,11 +84,6 @@ public final class Zones {
         return known;
     }
 
-    /** A version for a {@link ListCache} whose results depend on the callers. */
-    public long version() {
-        return System.identityHashCode(callers());
-    }
-
     /** Divides this application's calls among some instances, of which there is at least one. */
     public ZoneShares shares(List<ServiceInstance> instances, ToDoubleFunction<ServiceInstance> capacity) {
         double bound = Objects.requireNonNullElse(settings.zoneOverload(), Double.POSITIVE_INFINITY);
@@ -116,7 +111,7 @@ public final class Zones {
     /** Notes that a call prefers its zone strictly among these instances, and warns once if an overload lasts. */
     @SuppressWarnings("ReferenceEquality") // calls write to the memory that they share only after a change
     public void preferredStrictly(List<ServiceInstance> instances) {
-        Load load = loads.of(instances, version());
+        Load load = loads.in(callers(), instances);
         Overload now = load.overload;
         if (current.overload != now) {
             current = load;

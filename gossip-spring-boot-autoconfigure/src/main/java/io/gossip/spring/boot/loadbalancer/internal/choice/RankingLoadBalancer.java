@@ -198,8 +198,7 @@ public final class RankingLoadBalancer implements ReactorServiceInstanceLoadBala
 
     /** The owner of a key, or its first substitute that the call can go to. */
     private Mono<ServiceInstance> owner(String key, List<ServiceInstance> offered, Request request, Ranking ranking) {
-        ServiceInstance owner =
-                owners.of(offered, System.identityHashCode(service.listed())).owner(key, any -> !ranking.rulesOut(any));
+        ServiceInstance owner = owners.in(service.listed(), offered).owner(key, any -> !ranking.rulesOut(any));
         return owner != null
                 ? Mono.just(owner)
                 : suppliers.best(offered, request, ranking).map(best -> oneOf(best, request));

@@ -34,7 +34,7 @@ final class ZoneTurns {
     }
 
     ZoneShares sharesAmong(List<ServiceInstance> instances) {
-        return shares.of(instances, zones.version());
+        return shares.in(zones.callers(), instances);
     }
 
     /** Null if no instance accepts in the zone whose turn it is. */
