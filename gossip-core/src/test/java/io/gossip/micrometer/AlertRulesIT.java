@@ -325,13 +325,27 @@ class AlertRulesIT {
     }
 
     @Test
+    void anImportIsStaleAndCallsFailOver() throws Exception {
+        startCluster(2);
+        PrometheusMeterRegistry registry = running.get(0).registry();
+        registry.gauge("gossip.import.age.seconds", 60);
+        for (int minute = 0; minute < 10; minute++) {
+            registry.counter("gossip.loadbalancer.fallback").increment();
+            run(Duration.ofMinutes(1));
+        }
+        assertFired("GossipFailover", "GossipImportStale");
+    }
+
+    @Test
     void rulesAndDashboardOnlyUseMetersThatExist() throws Exception {
         startCluster(2);
         TreeSet<String> known = series.keySet().stream()
                 .map(name -> name.substring(0, name.indexOf('{')))
                 .collect(Collectors.toCollection(TreeSet::new));
         known.add("gossip_members_expected");
-        known.add("gossip_loadbalancer_avoided"); // of the starter
+        // Of the starter and the agent.
+        known.addAll(List.of(
+                "gossip_loadbalancer_avoided", "gossip_loadbalancer_fallback_total", "gossip_import_age_seconds"));
         for (Path file : List.of(RULES, DASHBOARD)) {
             assertThat(Pattern.compile("gossip_\\w+")
                             .matcher(Files.readString(file))

@@ -38,6 +38,16 @@ class PropertyRulesTest {
     }
 
     @ParameterizedTest
+    @ValueSource(strings = {"Billing", "billing-west,billing-east", "http://billing-west"})
+    void rejectsAFallbackThatIsNotOneOtherService(String fallback) {
+        GossipProperties properties = bind(Map.of("gossip.loadbalancer.fallbacks.billing", fallback));
+
+        assertThatExceptionOfType(ConfigurationException.class)
+                .isThrownBy(() -> PropertyRules.check(properties))
+                .withMessageContainingAll("gossip.loadbalancer.fallbacks.billing", fallback, "one other service");
+    }
+
+    @ParameterizedTest
     @ValueSource(strings = {"X-Key:", "X-Key,X-User", "Schlüssel", "key-BIN"})
     void rejectsAKeyHeaderThatCallsCannotCarry(String header) {
         GossipProperties properties = bind(Map.of("gossip.loadbalancer.key-headers.billing", header));

@@ -14,6 +14,7 @@ import io.gossip.sample.inventory.InventoryApplication;
 import io.gossip.serf.MemberStatus;
 import io.gossip.serf.Serf;
 import io.gossip.spring.boot.actuate.GossipEndpoint;
+import io.gossip.spring.boot.internal.ImportedService;
 import jakarta.servlet.Filter;
 import jakarta.servlet.http.HttpServletRequest;
 import java.io.ByteArrayInputStream;
@@ -108,7 +109,14 @@ class ClusterPageIT {
             ProxiedInstance client = new ProxiedInstance(
                     "legacy", "old-client", "127.0.0.1", "", 8083, false, ProxiedInstance.UP, 1, Map.of(), Map.of());
             new ProxiedInstances(well.serf())
-                    .offer(List.of(client, pricesIn("a", 8084), pricesIn("b", 8085), pricesIn("c", 8086)))
+                    .offer(List.of(
+                            client,
+                            pricesIn("a", 8084),
+                            pricesIn("b", 8085),
+                            pricesIn("c", 8086),
+                            new ImportedService("billing-west", "west", ImportedService.LINKED).toProxied(),
+                            new ImportedService("billing-south", "<i>south", System.currentTimeMillis() - 150_000)
+                                    .toProxied()))
                     .join();
             await().until(() -> node.catalog().instances("orders").size() == 2
                     && node.catalog().instances("legacy").size() == 1
@@ -131,6 +139,10 @@ class ClusterPageIT {
                     .contains("Calls avoid the instance 127.0.0.1:8082 of orders: its health check fails")
                     .containsPattern("This began \\d+ s ago")
                     .contains("Look at its endpoint health.")
+                    .contains("billing-west: 0 instances from west, up to date, through 1 of 1 agent")
+                    .containsPattern(
+                            "billing-south: 0 instances from &lt;i&gt;south, stale, last confirmed \\d min ago")
+                    .contains("No agent hears from the cluster &lt;i&gt;south")
                     .contains("The instances of prices in the zone a get 3 times the average")
                     .contains("Set gossip.loadbalancer.zone-overload")
                     .contains("<b>legacy</b>", ">old-client<")

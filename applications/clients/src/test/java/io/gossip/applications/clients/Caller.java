@@ -62,8 +62,12 @@ final class Caller implements AutoCloseable {
 
     /** Waits until the services have instances on these ports and on no others. */
     void awaitInstances(Integer... ports) {
+        awaitInstancesOf(Service.PLAIN.id(), ports);
+    }
+
+    void awaitInstancesOf(String service, Integer... ports) {
         DiscoveryClient discovery = context.getBean(DiscoveryClient.class);
-        soon().untilAsserted(() -> assertThat(discovery.getInstances(Service.PLAIN.id()))
+        soon().untilAsserted(() -> assertThat(discovery.getInstances(service))
                 .extracting(ServiceInstance::getPort)
                 .containsExactlyInAnyOrder(ports));
     }

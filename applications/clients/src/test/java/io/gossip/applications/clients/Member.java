@@ -46,6 +46,12 @@ final class Member implements AutoCloseable {
         node.serf().setTags(ServiceTags.toTags(services, Map.of())).join();
     }
 
+    /** Offers a server as an instance of one service that is none of the usual ones. */
+    void offerAs(String service, Server server) {
+        ServiceRegistration registration = new ServiceRegistration(service, server.port(), false, null, Map.of());
+        node.serf().setTags(ServiceTags.toTags(List.of(registration), Map.of())).join();
+    }
+
     void withdraw() {
         node.serf().setTags(Map.of()).join();
     }

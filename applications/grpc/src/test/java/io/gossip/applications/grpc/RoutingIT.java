@@ -33,6 +33,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -42,18 +43,23 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.grpc.client.GrpcChannelFactory;
 import org.springframework.mock.env.MockEnvironment;
 
-/** A caller in the zone "a" with keys and a bound of 1.5. The first letter of an instance is its zone. */
+/** A caller in the zone "a" with keys, a bound of 1.5, and billing as the fallback of stock. The first letter of an instance is its zone. */
 class RoutingIT {
 
     private static final Metadata.Key<String> CUSTOMER = Metadata.Key.of("customer", Metadata.ASCII_STRING_MARSHALLER);
     private static final List<String> KEYS =
             IntStream.range(0, 40).mapToObj(Integer::toString).toList();
+
+    /** One port is bound twice, and outgoing connections take theirs from a higher range. */
+    private static final AtomicInteger NEXT_PORT = new AtomicInteger(12_000);
 
     private static ConfigurableApplicationContext shop;
     private static GossipNode node;
@@ -72,6 +78,7 @@ class RoutingIT {
                         "--gossip.zone=a",
                         "--gossip.loadbalancer.zone-overload=1.5",
                         "--gossip.loadbalancer.key-headers.billing=Customer",
+                        "--gossip.loadbalancer.fallbacks.stock=billing",
                         "--spring.grpc.client.channel.first.target=gossip:///billing",
                         "--spring.grpc.client.channel.first.default.loadBalancingPolicy=pick_first");
         node = shop.getBean(GossipNode.class);
@@ -199,6 +206,35 @@ class RoutingIT {
         }
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"round_robin", "pick_first", "gossip"})
+    void aChannelFailsOverWhileItsInstanceIsMissingOrRefusesButNotForErrors(String policy) throws IOException {
+        ManagedChannel stock = Grpc.newChannelBuilder("gossip:///stock", InsecureChannelCredentials.create())
+                .defaultLoadBalancingPolicy(policy)
+                .build();
+        try {
+            assertThat(answer(stock, "")).isIn(instances.keySet());
+
+            Instance own = instances.get("a1");
+            own.announce(Map.of("service", "stock", "port", own.port, "gRPC_port", own.port));
+            own.fails = any -> true;
+            soon().until(() -> node.catalog().instances("stock").size() == 1);
+            soon().during(Duration.ofMillis(1_200))
+                    .until(() -> answer(stock, "").equals("a1 failed"));
+
+            own.server.shutdownNow();
+            soon().until(() -> Set.of("a2", "b1", "b2").containsAll(answers(stock, 10)));
+
+            own.fails = any -> false;
+            own.server = own.listen(Integer.parseInt(own.port));
+            soon().untilAsserted(() -> assertThat(answers(stock, 10)).containsOnly("a1"));
+        } finally {
+            stock.shutdownNow();
+            instances.get("a1").stop();
+            soon().until(() -> node.catalog().instances("stock").isEmpty());
+        }
+    }
+
     private static ConditionFactory soon() {
         return await().atMost(Duration.ofSeconds(30)).pollInterval(Duration.ofMillis(10));
     }
@@ -234,19 +270,23 @@ class RoutingIT {
     private static final class Instance implements ServerInterceptor {
 
         private final String name;
-        private final Server server;
+        private Server server;
         private final String port;
         private volatile Predicate<Metadata> fails = any -> false;
 
         Instance(String name) throws IOException {
             this.name = name;
-            server = NettyServerBuilder.forAddress(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))
+            server = listen(NEXT_PORT.getAndIncrement());
+            port = String.valueOf(server.getPort());
+            offer(true);
+        }
+
+        Server listen(int port) throws IOException {
+            return NettyServerBuilder.forAddress(new InetSocketAddress(InetAddress.getLoopbackAddress(), port))
                     .addService(new Billing(new MockEnvironment().withProperty("instance", name)))
                     .intercept(this)
                     .build()
                     .start();
-            port = String.valueOf(server.getPort());
-            offer(true);
         }
 
         void offer(boolean healthy) {

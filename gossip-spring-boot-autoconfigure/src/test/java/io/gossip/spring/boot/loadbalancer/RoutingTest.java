@@ -1,6 +1,7 @@
 package io.gossip.spring.boot.loadbalancer;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.gossip.GossipNode;
 import io.gossip.discovery.ServiceRegistration;
@@ -9,6 +10,7 @@ import io.gossip.spring.boot.GossipAutoConfiguration;
 import io.gossip.spring.boot.discovery.GossipDiscoveryClient;
 import io.gossip.spring.boot.discovery.GossipDiscoveryClientAutoConfiguration;
 import io.gossip.spring.boot.discovery.GossipDiscoveryEventsAutoConfiguration;
+import io.gossip.spring.boot.internal.AvoidedInstances;
 import io.gossip.spring.boot.internal.OverloadedZones;
 import io.gossip.spring.boot.internal.OverloadedZones.Overload;
 import io.gossip.spring.boot.internal.SelfReport;
@@ -258,6 +260,44 @@ class RoutingTest {
 
             assertThat(chain.get(request("7", headers -> {}, Map.of())).blockFirst())
                     .containsExactly(all.get(0));
+        });
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"default", "zone-preference", "weighted"})
+    void aFallbackGetsTheCallsWithAnyChainOfSuppliersAndRoutesThemByTheKeyOfItsService(String chain) {
+        runner.withPropertyValues(
+                        "gossip.loadbalancer.fallbacks.ORDER.SERVICE=' shop '",
+                        BY_KEY,
+                        "spring.cloud.loadbalancer.configurations=" + chain)
+                .run(started -> {
+                    context = started;
+                    offer("bb", Map.of("gossip-unhealthy", "true"));
+
+                    var owners = context.getBean(GossipNode.class).keyOwners("shop");
+                    assertThat(KEYS.stream().map(key -> call(key, 0)))
+                            .containsOnly(100, 101)
+                            .isEqualTo(KEYS.stream()
+                                    .map(key ->
+                                            owners.ownerOf(key).orElseThrow().port())
+                                    .toList());
+
+                    offer("bb", in("c"));
+                    await().until(() -> choose(null) == 1);
+                });
+    }
+
+    @Test
+    void theInstancesOfAFallbackAreJudgedApartAndTheirErrorsMoveNoCallBack() {
+        with("gossip.loadbalancer.fallbacks.order-service=shop", () -> {
+            offer("bbb", Map.of("gossip-unhealthy", "true"));
+
+            assertThat(Stream.generate(() -> call(null, 100)).limit(30)).containsOnly(100, 101, 102);
+
+            assertThat(context.getBean(AvoidedInstances.class).all())
+                    .filteredOn(avoided -> avoided.reason().equals("failing"))
+                    .extracting(AvoidedInstances.Avoided::service)
+                    .containsExactly("order-service (fallback)");
         });
     }
 

@@ -63,6 +63,10 @@ public final class FakeHosts implements ProcessWatch {
                 new Zones("inventory", settings, () -> null, Map::of, () -> nanos));
     }
 
+    public long nanoTime() {
+        return nanos;
+    }
+
     public void pass(Duration time) {
         nanos += time.toNanos();
     }

@@ -1,0 +1,253 @@
+package io.gossip.spring.boot.loadbalancer.internal.choice;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.gossip.spring.boot.discovery.GossipServiceInstance;
+import io.gossip.spring.boot.loadbalancer.internal.Attempts;
+import io.gossip.spring.boot.loadbalancer.internal.BalancedService;
+import io.gossip.spring.boot.loadbalancer.internal.Connectivity;
+import io.gossip.spring.boot.loadbalancer.internal.Failover;
+import io.gossip.spring.boot.loadbalancer.internal.FakeHosts;
+import io.gossip.spring.boot.loadbalancer.internal.Fallback;
+import io.gossip.spring.boot.loadbalancer.internal.Hints;
+import io.gossip.testing.RecordedLog;
+import java.net.URI;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.SplittableRandom;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.cloud.client.ServiceInstance;
+import org.springframework.cloud.client.loadbalancer.DefaultRequest;
+import org.springframework.cloud.client.loadbalancer.RequestData;
+import org.springframework.cloud.client.loadbalancer.RequestDataContext;
+import org.springframework.cloud.loadbalancer.core.ReactorServiceInstanceLoadBalancer;
+import org.springframework.cloud.loadbalancer.core.ServiceInstanceListSupplier;
+import org.springframework.http.HttpHeaders;
+import org.springframework.http.HttpMethod;
+import org.springframework.util.LinkedMultiValueMap;
+import reactor.core.publisher.Flux;
+
+/** The instances of the service have the ports from 1 on, and those of its fallback the ports from 11 on. */
+class FailoverLoadBalancerTest {
+
+    private static final int FAILED = 0;
+
+    /** Nothing but a refusal tells a caller of {@code REFUSING}. */
+    enum State {
+        WELL,
+        SUSPECTED,
+        UNHEALTHY,
+        STALE,
+        KILLED,
+        REFUSING
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            WELL                  | WELL      | 1
+            KILLED SUSPECTED WELL | WELL      | 2 3
+            REFUSING WELL         | WELL      | 2
+            ''                    | WELL WELL | 11 12
+            KILLED KILLED         | WELL      | 11
+            REFUSING REFUSING     | WELL      | 11
+            SUSPECTED UNHEALTHY   | WELL      | 11
+            KILLED                | STALE     | 11
+            REFUSING              | SUSPECTED | 11
+            SUSPECTED             | STALE     | 1
+            UNHEALTHY             | UNHEALTHY | 1
+            SUSPECTED             | REFUSING  | 1
+            SUSPECTED             | ''        | 1
+            """)
+    void callsGoToTheFallbackOnlyIfItHasABetterInstance(String own, String fallback, String ports) {
+        for (String method : List.of("GET", "POST")) {
+            Caller caller = new Caller(states(own), states(fallback), true, true);
+
+            assertThat(Stream.generate(() -> String.valueOf(caller.call(method)))
+                            .limit(6))
+                    .as(method)
+                    .isSubsetOf(ports.split(" "));
+        }
+    }
+
+    @Test
+    void aCallerThatRemembersNoRefusalsStillFailsOver() {
+        Caller caller = new Caller(states("REFUSING REFUSING"), states("WELL"), true, false);
+
+        assertThat(List.of(caller.call("GET"), caller.call("GET"), caller.call("POST")))
+                .containsOnly(11);
+    }
+
+    @Test
+    void errorsAreNeverAReasonToFailOverEvenIfTheApplicationRetries() {
+        Caller caller = new Caller(states("WELL KILLED"), states("WELL"), true, true);
+        Attempts attempts = new Attempts("GET");
+        assertThat(caller.attempt("GET", attempts).getPort()).isEqualTo(1);
+
+        caller.offered = caller.own.subList(1, 2); // as Spring Cloud's supplier for retries does
+
+        assertThat(caller.attempt("GET", attempts).getPort()).isLessThan(11);
+    }
+
+    @Test
+    void aPostStaysIfTheTestsOfBothSidesAreRefusedBecauseTheClientMayUseAProxy() {
+        Caller caller = new Caller(states("REFUSING"), states("REFUSING"), true, true);
+
+        assertThat(caller.attempt("POST", new Attempts("POST")).getPort()).isEqualTo(1);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void theLogHasOneLineWhenAFailoverBeginsAndOneWhenItEnds(boolean remembersRefusals) {
+        Caller caller = new Caller(states("REFUSING"), states("WELL"), true, remembersRefusals);
+        try (RecordedLog log = new RecordedLog()) {
+            for (int second = 0; second < 300; second++) {
+                if (second == 100) {
+                    caller.hosts.accepting.add(1);
+                }
+                caller.call("GET");
+                caller.hosts.pass(Duration.ofSeconds(1));
+            }
+
+            assertThat(log.messages())
+                    .filteredOn(line -> line.contains("inventory-west"))
+                    .containsExactly(
+                            "Calling inventory-west in place of inventory, which has no usable instance",
+                            "Calling inventory again, and no longer inventory-west");
+        }
+        assertThat(caller.failover.calls()).isBetween(100L, 160L);
+        assertThat(caller.call("GET")).isEqualTo(1);
+    }
+
+    @Test
+    void aCallerWithAFallbackIsNeverWorseOffThanOneWithout() {
+        for (int seed = 0; seed < 1_000; seed++) {
+            SplittableRandom random = new SplittableRandom(seed);
+            Supplier<List<State>> some = () -> random.ints(random.nextInt(4), 0, State.values().length)
+                    .mapToObj(index -> State.values()[index])
+                    .toList();
+            List<State> own = some.get();
+            List<State> fallback = some.get();
+            List<String> methods =
+                    random.ints(20, 0, 2).mapToObj(List.of("GET", "POST")::get).toList();
+
+            List<Integer> with = methods.stream()
+                    .map(new Caller(own, fallback, true, true)::call)
+                    .toList();
+            List<Integer> without = methods.stream()
+                    .map(new Caller(own, fallback, false, true)::call)
+                    .toList();
+
+            if (own.contains(State.WELL)) {
+                assertThat(with).as("seed %d", seed).isEqualTo(without);
+            } else if (!without.contains(FAILED) || fallback.contains(State.WELL)) {
+                assertThat(with).as("seed %d: %s, %s", seed, own, fallback).doesNotContain(FAILED);
+            }
+        }
+    }
+
+    private static List<State> states(String names) {
+        return Stream.of(names.split(" "))
+                .filter(name -> !name.isEmpty())
+                .map(State::valueOf)
+                .toList();
+    }
+
+    private static final class Caller {
+
+        final FakeHosts hosts = new FakeHosts();
+        final Failover failover = new Failover("inventory", "inventory-west", false, hosts::nanoTime);
+        final List<ServiceInstance> own;
+        List<ServiceInstance> offered;
+        private final Connectivity connectivity;
+        private final ReactorServiceInstanceLoadBalancer balancer;
+
+        Caller(List<State> ownStates, List<State> fallbackStates, boolean failsOver, boolean remembersRefusals) {
+            connectivity = hosts.connectivity(remembersRefusals);
+            own = instances("inventory", 1, ownStates);
+            offered = own;
+            List<ServiceInstance> far = instances("inventory-west", 11, fallbackStates);
+            RankingLoadBalancer here = balancer(hosts.service(connectivity, false, () -> own), () -> offered);
+            BalancedService there = hosts.service(connectivity, false, () -> far);
+            Fallback fallback =
+                    new Fallback(failover, there, supplier(() -> far), supplier(() -> own), supplier(() -> far));
+            balancer = failsOver ? new FailoverLoadBalancer(here, balancer(there, () -> far), fallback) : here;
+        }
+
+        /** Repeats a refused call as the clients do, and returns the port that has answered. */
+        int call(String method) {
+            Attempts attempts = new Attempts(method);
+            for (ServiceInstance chosen; (chosen = attempt(method, attempts)) != null; attempts.repeat()) {
+                if (hosts.accepting.contains(chosen.getPort())) {
+                    connectivity.answered(chosen);
+                    return chosen.getPort();
+                }
+                connectivity.confirmRefusal(chosen).join();
+                if (attempts.lastIfRepeatable().block() == null) {
+                    break;
+                }
+            }
+            return FAILED;
+        }
+
+        ServiceInstance attempt(String method, Attempts attempts) {
+            RequestData call = new RequestData(
+                    HttpMethod.valueOf(method),
+                    URI.create("http://inventory/"),
+                    new HttpHeaders(),
+                    new LinkedMultiValueMap<>(),
+                    Map.of(Attempts.ATTRIBUTE, attempts));
+            return balancer.choose(new DefaultRequest<>(new RequestDataContext(call, "")))
+                    .block()
+                    .getServer();
+        }
+
+        private RankingLoadBalancer balancer(BalancedService service, Supplier<List<ServiceInstance>> instances) {
+            ServiceInstanceListSupplier supplier = supplier(instances);
+            return new RankingLoadBalancer(
+                    service, new AtomicInteger()::getAndIncrement, () -> supplier, new Hints(null), connectivity);
+        }
+
+        private List<ServiceInstance> instances(String service, int firstPort, List<State> states) {
+            return IntStream.range(0, states.size())
+                    .mapToObj(i -> instance(service, firstPort + i, states.get(i)))
+                    .toList();
+        }
+
+        private ServiceInstance instance(String service, int port, State state) {
+            if (state == State.KILLED) {
+                hosts.killed.add("node-" + port);
+            } else if (state != State.REFUSING) {
+                hosts.accepting.add(port);
+            }
+            Map<String, String> metadata = switch (state) {
+                case UNHEALTHY -> Map.of("gossip-unhealthy", "true");
+                case STALE -> Map.of("gossip-stale", "true");
+                default -> Map.of();
+            };
+            return new GossipServiceInstance(new io.gossip.discovery.ServiceInstance(
+                    "i" + port, service, "127.0.0.1", port, false, metadata, "node-" + port, state == State.SUSPECTED));
+        }
+
+        private static ServiceInstanceListSupplier supplier(Supplier<List<ServiceInstance>> instances) {
+            return new ServiceInstanceListSupplier() {
+                @Override
+                public String getServiceId() {
+                    return "inventory";
+                }
+
+                @Override
+                public Flux<List<ServiceInstance>> get() {
+                    return Flux.just(instances.get());
+                }
+            };
+        }
+    }
+}
