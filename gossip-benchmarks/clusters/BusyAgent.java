@@ -1,0 +1,95 @@
+import io.gossip.Gossip;
+import io.gossip.GossipNode;
+import io.gossip.discovery.Catalog;
+import io.gossip.discovery.internal.ProxiedInstance;
+import io.gossip.discovery.internal.ProxiedInstances;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+
+/** Two real agents import from nine {@link OtherClusters}, and the first also serves all their importers. */
+public final class BusyAgent {
+
+    private static final int WARM_UP_SECONDS = 90;
+
+    private final List<Deployment.Follower> followers = new ArrayList<>();
+    private final Deployment own = new Deployment("billing", Map.of(), System.currentTimeMillis());
+    private final GossipNode member = Gossip.builder()
+            .bind(Side.EAST.address, 7950)
+            .seeds(Side.EAST.seeds())
+            .encryptionKey(Side.EAST.key())
+            .start();
+
+    /** The argument is the duration in seconds. */
+    public static void main(String[] args) throws Exception {
+        Child.link();
+        new BusyAgent().run(Integer.parseInt(args[0]));
+        System.exit(0);
+    }
+
+    private void run(int seconds) throws Exception {
+        List<String> imports = new ArrayList<>();
+        for (int i = 0; i < OtherClusters.CLUSTERS; i++) {
+            imports.addAll(Side.imports("c" + i, "billing", Side.WEST.address + ":" + (OtherClusters.FIRST_PORT + i)));
+            followers.add(new Deployment.Follower());
+        }
+        Process agent = Side.EAST.agent(0, true, imports).process;
+        Side.EAST.agent(1, false, imports);
+        Child.await("the agents have joined", 500, () -> member.serf().members().size() == 3);
+        Child others = Side.WEST.java("others", OtherClusters.class, List.of());
+        deploy(WARM_UP_SECONDS);
+
+        others.ask("");
+        Duration before = agent.info().totalCpuDuration().orElseThrow();
+        long bytes = linkBytes();
+        Samples delays = deploy(seconds);
+        Duration busy = agent.info().totalCpuDuration().orElseThrow().minus(before);
+        Samples.print("| from a change in another cluster to a member beside the agents | %s |", delays.secondsWithTail());
+        Samples.print("| from a change in this cluster to an importer of another | %s |", others.ask(""));
+        Samples.print("| processor time | %.0f %% of a core |", busy.toMillis() / 10.0 / seconds);
+        Samples.print("| traffic between this cluster and all others, both directions | %.0f KB/s |", (linkBytes() - bytes) / 1e3 / seconds);
+        String status = Files.readString(Path.of("/proc/" + agent.pid() + "/status"));
+        Samples.print("| most resident memory | %d MiB |", number("VmHWM:\\s+(\\d+)", status) / 1024);
+        jcmd(agent, "GC.run");
+        Samples.print("| heap after a collection | %d MiB |", number("tenured.*used (\\d+)K", jcmd(agent, "GC.heap_info")) / 1024);
+    }
+
+    /** Changes this cluster's instances, and times the changes of the others. */
+    private Samples deploy(int seconds) throws InterruptedException {
+        Samples delays = new Samples();
+        ProxiedInstances offers = new ProxiedInstances(member.serf());
+        List<ProxiedInstance> offered = List.of();
+        Catalog seen = Catalog.EMPTY;
+        for (long end = System.currentTimeMillis() + seconds * 1000L; System.currentTimeMillis() < end; Thread.sleep(5)) {
+            List<ProxiedInstance> instances = own.at(System.currentTimeMillis());
+            if (!instances.equals(offered)) {
+                offers.offer(offered = instances);
+            }
+            Catalog catalog = member.catalog().current();
+            for (int i = 0; catalog != seen && i < followers.size(); i++) {
+                followers.get(i).see(catalog.instances("billing-c" + i), (one, key) -> one.metadata().get(key), delays);
+            }
+            seen = catalog;
+        }
+        return delays;
+    }
+
+    private static long linkBytes() throws Exception {
+        Path statistics = Path.of("/sys/class/net/east/statistics");
+        return number("(\\d+)", Files.readString(statistics.resolve("rx_bytes")))
+                + number("(\\d+)", Files.readString(statistics.resolve("tx_bytes")));
+    }
+
+    private static String jcmd(Process jvm, String command) throws Exception {
+        String jcmd = Path.of(System.getProperty("java.home"), "bin", "jcmd").toString();
+        return new String(new ProcessBuilder(jcmd, "" + jvm.pid(), command).start().getInputStream().readAllBytes());
+    }
+
+    private static long number(String pattern, String text) {
+        return Long.parseLong(Pattern.compile(pattern).matcher(text).results().findFirst().orElseThrow().group(1));
+    }
+}

@@ -1,0 +1,93 @@
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.List;
+
+/** A cluster with a network namespace and a key of its own. The measuring program runs in the east. */
+enum Side {
+    EAST("10.0.1.1"),
+    WEST("10.0.2.1");
+
+    private static final String JAVA = Path.of(System.getProperty("java.home"), "bin", "java").toString();
+
+    /** As in deploy/gossip-agent.service. */
+    private static final List<String> AGENT = List.of(JAVA, "-Xmx256m", "-XX:+UseSerialGC", "-jar", "gossip-agent.jar");
+
+    /** The optimising compilers of so many JVMs would take both cores. */
+    private static final String SIMPLE_COMPILER = "-XX:TieredStopAtLevel=1";
+
+    final String address;
+
+    Side(String address) {
+        this.address = address;
+    }
+
+    String key() {
+        return Base64.getEncoder().encodeToString(name().repeat(8).getBytes());
+    }
+
+    /** The two agents. */
+    String[] seeds() {
+        return new String[] {address + ":7946", address + ":7947"};
+    }
+
+    /** The options of a member. */
+    List<String> options(int port, List<String> more) {
+        List<String> all = new ArrayList<>(List.of(
+                "--gossip.bind-address=" + address,
+                "--gossip.bind-port=" + port,
+                "--gossip.seeds=" + String.join(",", seeds()),
+                "--gossip.encryption.key=" + key()));
+        all.addAll(more);
+        return all;
+    }
+
+    /** Starts the agent 0 or 1, which exports billing and search on port 7990 or 7991. */
+    Child agent(int number, boolean optimises, List<String> imports) throws IOException {
+        List<String> command = new ArrayList<>(AGENT);
+        if (!optimises) {
+            command.add(1, SIMPLE_COMPILER);
+        }
+        command.addAll(options(7946 + number, imports));
+        command.addAll(List.of(
+                "--server.port=" + (7980 + number),
+                "--spring.ssl.bundle.pem.link.keystore.certificate=file:tls.crt",
+                "--spring.ssl.bundle.pem.link.keystore.private-key=file:tls.key",
+                "--spring.ssl.bundle.pem.link.truststore.certificate=file:tls.crt",
+                "--gossip.agent.export.services=billing,search",
+                "--gossip.agent.export.ssl-bundle=link",
+                "--gossip.agent.export.port=" + (7990 + number)));
+        return run("agent" + number, command);
+    }
+
+    static List<String> imports(String name, String services, String... exporters) {
+        String prefix = "--gossip.agent.imports." + name;
+        return List.of(
+                prefix + ".urls=https://" + String.join(",https://", exporters),
+                prefix + ".services=" + services,
+                prefix + ".ssl-bundle=link");
+    }
+
+    /** Starts a class of this folder. */
+    Child java(String name, Class<?> main, List<String> arguments) throws IOException {
+        List<String> command = new ArrayList<>(List.of(
+                JAVA, "-Xmx512m", "-XX:+UseSerialGC", SIMPLE_COMPILER, "-cp", System.getProperty("java.class.path"), main.getName()));
+        command.addAll(arguments);
+        return run(name, command);
+    }
+
+    /** Starts an instance of billing, and waits until it serves. */
+    Child instance(int number) throws IOException {
+        List<String> own = List.of("--spring.application.name=billing", "--server.port=" + (8080 + number), "--side=" + this);
+        Child instance = java("billing" + number, Billing.class, options(7950 + number, own));
+        instance.read();
+        return instance;
+    }
+
+    Child run(String name, List<String> command) throws IOException {
+        List<String> all = new ArrayList<>(List.of("ip", "netns", "exec", System.getenv(name())));
+        all.addAll(command);
+        return new Child(this + "-" + name, all);
+    }
+}
