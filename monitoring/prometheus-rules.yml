@@ -123,6 +123,14 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} does not hear from the cluster {{ $labels.import }}"
           description: The log of this agent has the reason. If no agent hears from that cluster, its instances are withdrawn after an hour.
+      - alert: GossipImportErrors
+        expr: rate(gossip_import_errors_total[2m]) > 0
+        for: 10m
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ $labels.instance }} cannot import everything from the cluster {{ $labels.import }}"
+          description: The log of this agent has the reason.
       - alert: GossipFailover
         expr: rate(gossip_loadbalancer_fallback_total[2m]) > 0
         for: 5m

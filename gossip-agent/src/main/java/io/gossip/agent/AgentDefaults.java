@@ -1,5 +1,6 @@
 package io.gossip.agent;
 
+import io.gossip.agent.clusters.ClusterLinks;
 import io.gossip.runtime.ConfigurationException;
 import io.gossip.spring.boot.GossipProperties;
 import java.util.HashMap;
@@ -84,6 +85,10 @@ final class AgentDefaults implements ApplicationListener<ApplicationEnvironmentP
         String port = AgentProperties.text(binder, "server.port");
         if (port.equals("-1") || (port.isEmpty() && (agent.check() != null || agent.file() != null))) {
             defaults.put(WEB_TYPE, "none");
+        }
+        if (ClusterLinks.hasImports(binder)) {
+            // Spring Boot would take the whole agent out of service when the certificate for one import expires.
+            defaults.put("management.health.ssl.enabled", false);
         }
         if (agent.check() != null) {
             checkSidecar(gossip.registration(), binder);

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.awaitility.Awaitility.await;
 
+import com.sun.net.httpserver.HttpsConfigurator;
+import com.sun.net.httpserver.HttpsServer;
 import io.gossip.Gossip;
 import io.gossip.GossipNode;
 import io.gossip.discovery.ServiceInstance;
@@ -17,6 +19,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -31,6 +34,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -41,6 +45,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
+import org.springframework.boot.ssl.SslBundles;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -207,6 +212,7 @@ class SeveralClustersIT {
     void anExporterThatNeverAnswersDelaysNeitherTheStartNorAnotherImport() throws Exception {
         running.add(new ServerSocket(ports + 1, 50, InetAddress.getLoopbackAddress()));
         exporter(0);
+        write("foreign", new Authority("others").issueExpired("importer"));
 
         ConfigurableApplicationContext east = agent("east", imports("frozen", 1), imports("west", 0));
 
@@ -216,7 +222,30 @@ class SeveralClustersIT {
                 .as("requests that have timed out during the start")
                 .isZero();
         soon().until(() -> imported().size() == 1);
-        assertThat(get(east, "/actuator/health")).contains("UP");
+        assertThat(get(east, "/actuator/health"))
+                .as("with an expired certificate")
+                .contains("UP");
+    }
+
+    @Test
+    void anAnswerThatTricklesInIsGivenUp(CapturedOutput log) throws Exception {
+        HttpsServer slow = HttpsServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), ports + 1), 0);
+        slow.setHttpsConfigurator(new HttpsConfigurator(
+                exporter(0).getBean(SslBundles.class).getBundle("ours").createSslContext()));
+        slow.createContext("/", exchange -> {
+            exchange.sendResponseHeaders(200, 0);
+            while (true) {
+                exchange.getResponseBody().write(' ');
+                exchange.getResponseBody().flush();
+                LockSupport.parkNanos(Duration.ofMillis(100).toNanos());
+            }
+        });
+        slow.start();
+        running.add(() -> slow.stop(0));
+
+        agent("east", imports("slow", 1));
+
+        soon().until(() -> log.getAll().contains("its answer takes more than 15 s"));
     }
 
     private List<ServiceInstance> imported() {

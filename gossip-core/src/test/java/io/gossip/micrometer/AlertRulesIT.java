@@ -329,11 +329,12 @@ class AlertRulesIT {
         startCluster(2);
         PrometheusMeterRegistry registry = running.get(0).registry();
         registry.gauge("gossip.import.age.seconds", 60);
-        for (int minute = 0; minute < 10; minute++) {
+        for (int minute = 0; minute < 15; minute++) {
+            registry.counter("gossip.import.errors").increment();
             registry.counter("gossip.loadbalancer.fallback").increment();
             run(Duration.ofMinutes(1));
         }
-        assertFired("GossipFailover", "GossipImportStale");
+        assertFired("GossipFailover", "GossipImportErrors", "GossipImportStale");
     }
 
     @Test
@@ -345,7 +346,10 @@ class AlertRulesIT {
         known.add("gossip_members_expected");
         // Of the starter and the agent.
         known.addAll(List.of(
-                "gossip_loadbalancer_avoided", "gossip_loadbalancer_fallback_total", "gossip_import_age_seconds"));
+                "gossip_loadbalancer_avoided",
+                "gossip_loadbalancer_fallback_total",
+                "gossip_import_age_seconds",
+                "gossip_import_errors_total"));
         for (Path file : List.of(RULES, DASHBOARD)) {
             assertThat(Pattern.compile("gossip_\\w+")
                             .matcher(Files.readString(file))

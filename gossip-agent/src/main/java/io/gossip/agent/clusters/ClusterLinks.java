@@ -17,8 +17,12 @@ public final class ClusterLinks {
 
     /** Whether the agent exports or imports. Fails if one of those properties is invalid. */
     public static boolean areConfigured(Binder binder) {
-        boolean imports = !ImportSettings.of(binder).isEmpty();
+        boolean imports = hasImports(binder);
         return ExportSettings.of(binder) != null || imports;
+    }
+
+    public static boolean hasImports(Binder binder) {
+        return !ImportSettings.of(binder).isEmpty();
     }
 
     @Bean

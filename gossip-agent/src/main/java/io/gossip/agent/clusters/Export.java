@@ -27,6 +27,9 @@ final class Export {
     /** A restarted seed may first meet a few members, and the others a few seconds later. */
     static final Duration WARM_UP = Duration.ofSeconds(10);
 
+    /** After this, an agent that misses most members takes them to have crashed, and exports those that are left. */
+    static final Duration CUT_OFF_FOR = Duration.ofMinutes(10);
+
     private static final String GRPC_PORT = "gRPC_port";
 
     /** Importers of all releases rely on the names of these fields. */
@@ -38,6 +41,7 @@ final class Export {
     private final long started;
     private boolean hasMetOthers;
     private boolean warm;
+    private @Nullable Long cutOffAt;
 
     /** @param fetching whether the node still waits for the instances or the metadata of a member */
     Export(ExportSettings settings, BooleanSupplier fetching, LongSupplier nanoTime) {
@@ -65,13 +69,24 @@ final class Export {
         }
         boolean alone = members.stream().filter(Export::answers).limit(2).count() < 2;
         hasMetOthers |= !alone;
-        if (alone && !seesAny && (!hasMetOthers || members.stream().anyMatch(Export::isLost))) {
+        if (isCutOff(members, alone)
+                || (alone && !seesAny && (!hasMetOthers || members.stream().anyMatch(Export::isLost)))) {
             return null;
         }
         warm = warm
                 || nanoTime.getAsLong() - started >= WARM_UP.toNanos()
                 || (services.values().stream().noneMatch(List::isEmpty) && !fetching.getAsBoolean());
         return warm ? services : null;
+    }
+
+    /** A member that has failed stays suspected if most members fell silent together. */
+    private boolean isCutOff(List<Member> members, boolean alone) {
+        if (members.stream().noneMatch(any -> any.suspected() && (alone || any.status() == MemberStatus.FAILED))) {
+            cutOffAt = null;
+            return false;
+        }
+        cutOffAt = cutOffAt != null ? cutOffAt : nanoTime.getAsLong();
+        return nanoTime.getAsLong() - cutOffAt < CUT_OFF_FOR.toNanos();
     }
 
     private static boolean answers(Member member) {

@@ -1,10 +1,16 @@
 package io.gossip.agent.clusters;
 
 import io.gossip.agent.internal.Http;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.InterruptedIOException;
 import java.net.HttpURLConnection;
 import java.net.URI;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
 import java.util.zip.GZIPInputStream;
 import javax.net.ssl.HttpsURLConnection;
 import javax.net.ssl.SSLSocketFactory;
@@ -18,6 +24,9 @@ final class ExportClient {
 
     private static final int TIMEOUT_MILLIS =
             (int) ExportServlet.LONGEST_WAIT.multipliedBy(2).toMillis();
+
+    /** The timeouts of a connection apply to each read, and would not end an answer that trickles in. */
+    private static final Duration LONGEST_REQUEST = Duration.ofSeconds(15);
 
     /** One version of an export. */
     @SuppressWarnings("ArrayRecordComponent") // never compared
@@ -59,8 +68,27 @@ final class ExportClient {
         if (password != null) {
             connection.setRequestProperty(HttpHeaders.AUTHORIZATION, Http.basic("importer:" + password));
         }
+        CompletableFuture<Void> end =
+                new CompletableFuture<Void>().orTimeout(LONGEST_REQUEST.toNanos(), TimeUnit.NANOSECONDS);
+        var unused = end.exceptionallyAsync(late -> {
+            connection.disconnect();
+            return null;
+        });
+        try {
+            return answer(connection, known != null, end);
+        } catch (IOException | RuntimeException e) { // a connection that is closed meanwhile may throw anything
+            throw new IOException(
+                    end.isDone() ? "its answer takes more than " + LONGEST_REQUEST.toSeconds() + " s" : e.getMessage(),
+                    e);
+        } finally {
+            end.complete(null);
+        }
+    }
+
+    private static @Nullable Download answer(HttpURLConnection connection, boolean waits, Future<?> end)
+            throws IOException {
         int status = connection.getResponseCode();
-        if (status == HttpURLConnection.HTTP_NOT_MODIFIED && known != null) {
+        if (status == HttpURLConnection.HTTP_NOT_MODIFIED && waits) {
             return null;
         }
         if (status != HttpURLConnection.HTTP_OK) {
@@ -69,14 +97,21 @@ final class ExportClient {
                     switch (status) {
                         case HttpURLConnection.HTTP_UNAUTHORIZED -> "the password is missing or wrong";
                         case HttpURLConnection.HTTP_UNAVAILABLE ->
-                            "it is starting or stopping, or reaches no member of its cluster";
+                            "it is starting or stopping, or is cut off from its cluster";
                         default -> "status " + status;
                     });
         }
         try (InputStream in = connection.getInputStream();
                 InputStream plain = "gzip".equals(connection.getContentEncoding()) ? new GZIPInputStream(in) : in) {
-            return new Download(
-                    connection.getHeaderField(HttpHeaders.ETAG), plain.readNBytes(ExportReader.MAX_ANSWER_BYTES + 1));
+            ByteArrayOutputStream json = new ByteArrayOutputStream();
+            byte[] buffer = new byte[8_192];
+            for (int length; json.size() <= ExportReader.MAX_ANSWER_BYTES && (length = plain.read(buffer)) >= 0; ) {
+                if (end.isDone()) {
+                    throw new InterruptedIOException();
+                }
+                json.write(buffer, 0, length);
+            }
+            return new Download(connection.getHeaderField(HttpHeaders.ETAG), json.toByteArray());
         }
     }
 }

@@ -1,6 +1,5 @@
 package io.gossip.agent.clusters;
 
-import io.gossip.agent.internal.Http;
 import io.gossip.runtime.ConfigurationException;
 import io.gossip.spring.boot.internal.ServiceSettings;
 import java.net.URI;
@@ -9,6 +8,10 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
@@ -28,22 +31,31 @@ record ImportSettings(
 
     static final String PREFIX = "gossip.agent.imports";
 
-    /** Serves to find the names: Kubernetes may set other variables with this prefix. */
-    record Mention(
-            @Nullable List<String> urls,
-            @Nullable List<String> services,
-            @Nullable String password) {}
+    /** Kubernetes may set other variables with the prefix. */
+    private static final Pattern PROPERTY = Pattern.compile("(?i)(.+)\\.(urls|services|password)(\\.\\d+)?");
 
     static List<ImportSettings> of(Binder binder) {
         List<ImportSettings> imports = new ArrayList<>();
-        // An environment variable spells us-west as uswest, and adds to the same import.
-        binder.bind(PREFIX, Bindable.mapOf(String.class, Mention.class)).orElse(Map.of()).keySet().stream()
+        // An environment variable spells us-west as us.west or uswest, and adds to the same import.
+        binder.bind(PREFIX, Bindable.mapOf(String.class, String.class)).orElse(Map.of()).keySet().stream()
+                .map(PROPERTY::matcher)
+                .filter(Matcher::matches)
+                .map(property -> property.group(1).replace('.', '-').toLowerCase(Locale.ROOT))
                 .sorted(Comparator.comparing(String::length).reversed())
                 .forEach(name -> {
                     if (imports.stream().noneMatch(known -> ServiceSettings.areAlike(known.name, name))) {
-                        imports.add(of(binder, name.toLowerCase(Locale.ROOT)));
+                        imports.add(of(binder, name));
                     }
                 });
+        Set<String> names = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
+        imports.forEach(one -> one.services.forEach(service -> {
+            if (!names.add(one.localName(service))) {
+                throw new ConfigurationException(
+                        PREFIX + "." + one.name + ".services",
+                        "'" + service + "'",
+                        "another service, because another import is named " + one.localName(service) + " too");
+            }
+        }));
         return imports;
     }
 
@@ -53,9 +65,11 @@ record ImportSettings(
                     PREFIX, "named '" + name + "'", "named with letters, digits and '-', such as us-west");
         }
         String prefix = PREFIX + "." + name + ".";
-        List<URI> urls = Values.list(binder, prefix + "urls").stream()
-                .map(text -> url(prefix, text))
-                .toList();
+        List<String> texts = Values.list(binder, prefix + "urls");
+        if (texts.stream().anyMatch(text -> text.contains("@"))) {
+            throw invalidUrls(prefix, "a URL with a user"); // a comma may have split its password
+        }
+        List<URI> urls = texts.stream().map(text -> url(prefix, text)).toList();
         if (urls.isEmpty()) {
             throw invalidUrls(prefix, "missing");
         }
@@ -71,7 +85,7 @@ record ImportSettings(
     private static URI url(String prefix, String text) {
         URI url = Values.url(text.replaceFirst("/*$", ExportServlet.PATH), "https");
         if (url == null) {
-            throw invalidUrls(prefix, Http.printable(text));
+            throw invalidUrls(prefix, "'" + text + "'");
         }
         return url;
     }

@@ -15,7 +15,6 @@ import io.micrometer.core.instrument.TimeGauge;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -23,6 +22,7 @@ import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 import org.springframework.boot.ssl.SslBundles;
 import org.springframework.context.SmartLifecycle;
@@ -37,9 +37,11 @@ final class Importer implements SmartLifecycle {
     /** Every offer travels to all members, so the changes of all imports are collected for this long after one. */
     private static final Duration BETWEEN_OFFERS = Duration.ofMillis(200);
 
+    private record Import(Link link, List<ServiceCopy> copies, Counter errors) {}
+
     private final GossipNode node;
     private final Offers offers;
-    private final Map<Link, List<ServiceCopy>> imports = new LinkedHashMap<>();
+    private final List<Import> imports;
     private final Complaints complaints = new Complaints(LoggerFactory.getLogger(Importer.class));
     private volatile List<Ticks> threads = List.of();
     private long offeredNanos = System.nanoTime() - BETWEEN_OFFERS.toNanos();
@@ -55,18 +57,15 @@ final class Importer implements SmartLifecycle {
             MeterRegistry meters) {
         this.node = node;
         this.offers = offers;
-        for (ImportSettings settings : all) {
-            imports.put(
-                    link(settings, room, bundles, meters),
-                    settings.services().stream()
-                            .map(service -> new ServiceCopy(settings.localName(service), settings.name()))
-                            .toList());
-        }
+        this.imports = all.stream()
+                .map(settings -> create(settings, room, bundles, meters))
+                .toList();
     }
 
-    private Link link(ImportSettings settings, Room room, SslBundles bundles, MeterRegistry meters) {
+    private Import create(ImportSettings settings, Room room, SslBundles bundles, MeterRegistry meters) {
         Counter errors = Counter.builder("gossip.import.errors")
-                .description("Requests to another cluster that failed, and parts of its answers that were left out")
+                .description(
+                        "Requests to another cluster that failed, and how often an imported instance or service was left out")
                 .tag("import", settings.name())
                 .register(meters);
         ExportReader reader = new ExportReader(settings, room, (service, reason) -> {
@@ -85,13 +84,16 @@ final class Importer implements SmartLifecycle {
                 .description("Time since this agent last heard from another cluster")
                 .tag("import", settings.name())
                 .register(meters);
-        return link;
+        List<ServiceCopy> copies = settings.services().stream()
+                .map(service -> new ServiceCopy(settings.localName(service), settings.name()))
+                .toList();
+        return new Import(link, copies, errors);
     }
 
     @Override
     public void start() {
         List<Ticks> started = new ArrayList<>(List.of(new Ticks("gossip-imports", this::offer)));
-        imports.keySet().forEach(link -> started.add(new Ticks("gossip-link", link::ask)));
+        imports.forEach(one -> started.add(new Ticks("gossip-link", one.link::ask)));
         threads = started;
     }
 
@@ -102,25 +104,35 @@ final class Importer implements SmartLifecycle {
         long now = System.currentTimeMillis();
         Supplier<Map<String, List<ServiceCopy.Peer>>> peers = SingletonSupplier.of(this::peers);
         List<ProxiedInstance> all = new ArrayList<>();
-        imports.forEach((link, copies) -> copies.forEach(copy -> {
-            List<ProxiedInstance> listed = link.instancesOf(copy.service());
-            if (listed != null) {
-                copy.confirm(listed, now - link.age().toMillis());
-            } else {
-                copy.follow(peers.get().getOrDefault(copy.service(), List.of()), now);
+        for (Import one : imports) {
+            for (ServiceCopy copy : one.copies) {
+                List<ProxiedInstance> listed = one.link.instancesOf(copy.service());
+                if (listed != null) {
+                    copy.confirm(listed, now - one.link.age().toMillis());
+                } else {
+                    copy.follow(peers.get().getOrDefault(copy.service(), List.of()), now);
+                }
+                String obstacle = obstacleTo(copy);
+                if (obstacle == null) {
+                    all.addAll(copy.entries());
+                } else {
+                    one.errors.increment();
+                    complaints.warn(copy.service(), "Not offering the imported " + copy.service() + ": " + obstacle);
+                }
             }
-            if (localServices().contains(copy.service())) {
-                complaints.warn(
-                        copy.service(),
-                        "Not offering the imported " + copy.service()
-                                + ", because a service of this cluster has that name");
-            } else {
-                all.addAll(copy.entries());
-            }
-        }));
+        }
         if (offers.replace(Offers.Part.IMPORTS, all)) {
             offeredNanos = System.nanoTime();
         }
+    }
+
+    private @Nullable String obstacleTo(ServiceCopy copy) {
+        try {
+            offers.cluster().check(copy.entries().get(0));
+        } catch (IllegalArgumentException notInTheCertificate) {
+            return notInTheCertificate.getMessage();
+        }
+        return localServices().contains(copy.service()) ? "a service of this cluster has that name" : null;
     }
 
     /** What the other agents offer, by service. A suspected one may be frozen, and still say that it is linked. */

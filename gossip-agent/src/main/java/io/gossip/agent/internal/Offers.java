@@ -4,6 +4,8 @@ import io.gossip.GossipNode;
 import io.gossip.discovery.internal.ProxiedInstance;
 import io.gossip.discovery.internal.ProxiedInstances;
 import io.gossip.runtime.Printable;
+import io.gossip.serf.MemberStatus;
+import io.gossip.serf.Serf;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.HashSet;
@@ -24,13 +26,15 @@ public final class Offers {
         LEASES
     }
 
+    private final Serf serf;
     private final ProxiedInstances cluster;
     private final Complaints complaints = new Complaints(LoggerFactory.getLogger(Offers.class));
     private final Map<Part, List<ProxiedInstance>> parts = new EnumMap<>(Part.class);
     private CompletableFuture<?> lastOffer = CompletableFuture.completedFuture(null);
 
     public Offers(GossipNode node) {
-        this.cluster = new ProxiedInstances(node.serf());
+        this.serf = node.serf();
+        this.cluster = new ProxiedInstances(serf);
     }
 
     public ProxiedInstances cluster() {
@@ -46,7 +50,7 @@ public final class Offers {
         List<ProxiedInstance> all =
                 parts.values().stream().flatMap(List::stream).toList();
         lastOffer = cluster.offer(allowed(all)).whenComplete((done, failure) -> {
-            if (failure != null) {
+            if (failure != null && serf.self().status() == MemberStatus.ALIVE) {
                 complaints.warn(
                         "failure", "Cannot offer the registered or imported instances to the cluster: " + failure);
             }

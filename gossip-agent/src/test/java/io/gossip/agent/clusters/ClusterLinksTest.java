@@ -49,6 +49,15 @@ class ClusterLinksTest {
     }
 
     @Test
+    void variablesAloneDefineAnImport() {
+        variables(Map.of(
+                "GOSSIP_AGENT_IMPORTS_US_WEST_URLS", "https://a", "GOSSIP_AGENT_IMPORTS_US_WEST_SERVICES", "billing"));
+        set("imports.east.urls[0]=https://b;imports.east.services[0]=billing");
+
+        assertThat(ImportSettings.of(binder())).extracting(ImportSettings::name).containsExactly("us-west", "east");
+    }
+
+    @Test
     void aVariableNamesTheGatewayOfAService() {
         set("export.services=order-service;export.ssl-bundle=b;export.password=secret");
         variables(Map.of("GOSSIP_AGENT_EXPORT_GATEWAYS_ORDER_SERVICE", "https://gate/"));
@@ -71,6 +80,8 @@ class ClusterLinksTest {
             imports.west.urls=http://a                          | imports.west.urls
             imports.west.urls=a:7990                            | imports.west.urls
             imports.west.urls=https://me:secret@a               | imports.west.urls
+            imports.west.urls=https://me:secret,more@a          | imports.west.urls
+            imports.us-west.urls=https://a;imports.us-west.services=billing;imports.west.services=billing-us | imports.west.services
             imports.west.services=                              | imports.west.services
             imports.west.password=                              | imports.west.password
             imports.east.password=secret                        | imports.east.urls

@@ -60,6 +60,18 @@ class ExportTest {
     }
 
     @Test
+    void anAgentInACutOffMinorityExportsNothingForAWhile() {
+        Member lost = member("b", MemberStatus.FAILED, true, "billing");
+        assertThat(of(alive("a", "billing"), lost)).isNull();
+
+        nanos += Export.CUT_OFF_FOR.toNanos();
+
+        assertThat(of(alive("a", "billing"), lost).get("billing"))
+                .extracting(Export.Entry::id)
+                .containsExactly("a");
+    }
+
+    @Test
     void aNewAgentWaitsForEachServiceAndItsMetadataButNotForever() {
         export = exportOf(Map.of(), "billing", "stock");
         assertThat(of(alive("a", "billing"))).isNull();
