@@ -78,12 +78,9 @@ public final class GossipGrpcAutoConfiguration {
         }
 
         private static @Nullable ChannelFailover fallback(@Nullable Failover failover, BeanFactory beans) {
-            if (failover == null) {
-                return null;
-            }
-            ConnectionTests tests = new ConnectionTests(SpringTests.isTest(beans));
-            return new ChannelFailover(
-                    failover, address -> tests.test(address).join() == ConnectionTests.Result.REFUSED);
+            return failover == null
+                    ? null
+                    : new ChannelFailover(failover, new ConnectionTests(SpringTests.isTest(beans))::test);
         }
     }
 

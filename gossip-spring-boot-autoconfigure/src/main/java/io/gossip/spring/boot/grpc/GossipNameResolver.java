@@ -79,6 +79,10 @@ final class GossipNameResolver extends NameResolver {
             return new Resolution(unavailable(why, cause), List.of(), cause == null);
         }
 
+        List<ServiceInstance> resolved() {
+            return addresses.hasValue() ? List.copyOf(addresses.getValue().keySet()) : List.of();
+        }
+
         boolean withdrawsAnyOf(List<ServiceInstance> others) {
             return certain && !endpoints(instances).containsAll(endpoints(others));
         }
@@ -112,9 +116,6 @@ final class GossipNameResolver extends NameResolver {
 
     private SynchronizationContext.@Nullable ScheduledHandle trial;
     private SynchronizationContext.@Nullable ScheduledHandle recheck;
-
-    /** Whether a connection was lost, and the instances of the service itself have not passed a test since. */
-    private boolean doubts;
 
     /** The instances behind the addresses that gRPC has. */
     private List<ServiceInstance> given = List.of();
@@ -176,7 +177,9 @@ final class GossipNameResolver extends NameResolver {
     @Override
     public void refresh() {
         reported = null;
-        doubts = true;
+        if (fallback != null) {
+            fallback.lostConnection();
+        }
         List<String> suspects = given.stream()
                 .filter(GossipServiceInstance.class::isInstance)
                 .map(instance -> ((GossipServiceInstance) instance).member())
@@ -188,25 +191,23 @@ final class GossipNameResolver extends NameResolver {
 
     private void ask() {
         long question = ++asked;
-        boolean tests = doubts;
         blocking.execute(() -> {
             Resolution own = lookUp(service);
-            Resolution other = fallback == null || !own.certain ? null : fallbackIfBetter(fallback, own, tests);
+            Resolution other = fallback == null || !own.certain ? null : fallbackIfBetter(fallback, own);
             channel.execute(() -> answer(question, other != null ? other : own, other != null));
         });
     }
 
-    private @Nullable Resolution fallbackIfBetter(ChannelFailover rule, Resolution own, boolean tests) {
+    private @Nullable Resolution fallbackIfBetter(ChannelFailover rule, Resolution own) {
         SingletonSupplier<Resolution> other =
                 SingletonSupplier.of(() -> lookUp(rule.failover().fallback()));
-        return rule.failsOver(own.instances, () -> other.obtain().instances, tests) ? other.obtain() : null;
+        return rule.failsOver(own.instances, () -> other.obtain().resolved()) ? other.obtain() : null;
     }
 
     /** Nothing announces that an instance accepts connections again, so a failover is checked at intervals. */
     private void noteChoice(Failover failover, boolean ofFallback) {
         failover.chose(ofFallback);
         instances.countCallsIn(ofFallback ? failover : null);
-        doubts = ofFallback || (doubts && answered < asked);
         if (failover.isOngoing() && (recheck == null || !recheck.isPending())) {
             recheck = channel.schedule(
                     this::ask, Failover.ENDS_AFTER.toNanos(), TimeUnit.NANOSECONDS, args.getScheduledExecutorService());

@@ -65,16 +65,10 @@ public class GossipLoadBalancerClientConfiguration {
         if (failover == null) {
             return null;
         }
-        Registries registries = Registries.of(context);
         BalancedService other = services.fallbackOf(service.name(), failover.fallback());
         ServiceInstanceListSupplier instances =
-                new GossipServiceInstanceListSupplier(service.name(), failover.fallback(), registries);
-        return new Fallback(
-                failover,
-                other,
-                chain(instances, other, context),
-                new GossipServiceInstanceListSupplier(service.name(), registries),
-                instances);
+                new GossipServiceInstanceListSupplier(service.name(), failover.fallback(), Registries.of(context));
+        return new Fallback(failover, other, chain(instances, other, context));
     }
 
     /** Spring Cloud calls this bean before and after each balanced call. Null if it was switched off after the build. */

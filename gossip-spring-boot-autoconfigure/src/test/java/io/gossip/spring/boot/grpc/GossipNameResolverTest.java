@@ -53,7 +53,6 @@ class GossipNameResolverTest {
     private final Deque<Runnable> blocking = new ArrayDeque<>();
     private final List<StatusOr<List<EquivalentAddressGroup>>> answers = new ArrayList<>();
 
-    private ChannelFailover fallback;
     private long now;
     private final ChannelCalls calls = new ChannelCalls();
     private final Map<Integer, Status> results = new HashMap<>();
@@ -64,7 +63,7 @@ class GossipNameResolverTest {
     private final Deque<Runnable> timers = new ArrayDeque<>();
 
     private final GossipNameResolverProvider provider = new GossipNameResolverProvider(
-            Services::new, () -> settings, this::noZones, any -> fallback, probed::add, () -> now);
+            Services::new, () -> settings, this::noZones, any -> null, probed::add, () -> now);
 
     @Test
     void returnsOnlyInstancesWithAValidGrpcPort() {

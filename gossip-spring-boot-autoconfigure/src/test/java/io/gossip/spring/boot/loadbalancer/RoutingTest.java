@@ -272,7 +272,7 @@ class RoutingTest {
                         "spring.cloud.loadbalancer.configurations=" + chain)
                 .run(started -> {
                     context = started;
-                    offer("bb", Map.of("gossip-unhealthy", "true"));
+                    offer("bb");
 
                     var owners = context.getBean(GossipNode.class).keyOwners("shop");
                     assertThat(KEYS.stream().map(key -> call(key, 0)))
@@ -288,9 +288,9 @@ class RoutingTest {
     }
 
     @Test
-    void theInstancesOfAFallbackAreJudgedApartAndTheirErrorsMoveNoCallBack() {
+    void theInstancesOfAFallbackAreJudgedApart() {
         with("gossip.loadbalancer.fallbacks.order-service=shop", () -> {
-            offer("bbb", Map.of("gossip-unhealthy", "true"));
+            offer("bbb");
 
             assertThat(Stream.generate(() -> call(null, 100)).limit(30)).containsOnly(100, 101, 102);
 
@@ -299,6 +299,25 @@ class RoutingTest {
                     .extracting(AvoidedInstances.Avoided::service)
                     .containsExactly("order-service (fallback)");
         });
+    }
+
+    @Test
+    void aFallbackNeverGetsCallsThatTheSuppliersOfItsServiceWouldKeepFromIt() {
+        String fallback = "gossip.loadbalancer.fallbacks.order-service=shop";
+        runner.withPropertyValues(fallback, "spring.cloud.loadbalancer.configurations=zone-preference")
+                .run(started -> {
+                    context = started;
+                    offer("ab");
+                    assertThat(choices()).containsOnly(100);
+                });
+        runner.withPropertyValues(
+                        fallback, "spring.cloud.loadbalancer.clients.order-service.configurations=zone-preference")
+                .run(started -> {
+                    context = started;
+                    offer("ab");
+                    assertThat(response(request(null, headers -> {}, Map.of())).hasServer())
+                            .isFalse();
+                });
     }
 
     private void with(String property, Runnable test) {

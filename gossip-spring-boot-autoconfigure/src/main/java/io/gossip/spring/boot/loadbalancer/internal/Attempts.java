@@ -2,7 +2,9 @@ package io.gossip.spring.boot.loadbalancer.internal;
 
 import io.gossip.spring.boot.internal.NonBlockingThreads;
 import io.gossip.spring.boot.internal.Outcome;
+import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
@@ -36,10 +38,8 @@ public final class Attempts {
     private final boolean idempotent;
     private final boolean mayChangeThread;
     private final Set<InstanceAddress> tried = new HashSet<>();
-    private Set<InstanceAddress> refused = Set.of();
-    private @Nullable ServiceInstance last;
+    private final List<ServiceInstance> instances = new ArrayList<>(1);
     private Mono<Boolean> hasUntried = Mono.just(false);
-    private int count;
     private boolean repeated;
     private volatile @Nullable Open open;
 
@@ -102,9 +102,8 @@ public final class Attempts {
      * @param hasUntried finds out, on each subscription, whether an instance is left for another attempt
      */
     public void add(ServiceInstance instance, Mono<Boolean> hasUntried) {
-        count++;
+        instances.add(instance);
         repeated = false;
-        last = instance;
         tried.add(InstanceAddress.of(instance));
         this.hasUntried = hasUntried;
     }
@@ -117,15 +116,11 @@ public final class Attempts {
     /** Notes that the next attempt follows a refused connection, and is no retry of the application. */
     public void repeat() {
         repeated = true;
-        if (last != null) {
-            refused = new HashSet<>(refused);
-            refused.add(InstanceAddress.of(last));
-        }
     }
 
-    /** Those of the {@linkplain #tried tried} instances that have refused the connection. */
-    public Set<InstanceAddress> refused() {
-        return refused;
+    /** The instance of each attempt. */
+    public List<ServiceInstance> instances() {
+        return instances;
     }
 
     public boolean isRepeated() {
@@ -137,12 +132,14 @@ public final class Attempts {
     }
 
     public @Nullable ServiceInstance last() {
-        return last;
+        return instances.isEmpty() ? null : instances.get(instances.size() - 1);
     }
 
     /** The instance of the last attempt, if the call may be sent again and another instance is left; else empty. */
     public Mono<ServiceInstance> lastIfRepeatable() {
-        return idempotent && count < MAXIMUM ? Mono.justOrEmpty(last).filterWhen(instance -> hasUntried) : Mono.empty();
+        return idempotent && instances.size() < MAXIMUM
+                ? Mono.justOrEmpty(last()).filterWhen(instance -> hasUntried)
+                : Mono.empty();
     }
 
     /** Notes the attempt that begins, so that {@link #end} can report what Spring Cloud does not see. */

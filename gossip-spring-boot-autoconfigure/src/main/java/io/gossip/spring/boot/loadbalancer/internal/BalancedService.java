@@ -237,8 +237,11 @@ public final class BalancedService {
     private Map<InstanceAddress, Reason> reasons(List<ServiceInstance> listed, Ruling<InstanceAddress> ruling) {
         Map<InstanceAddress, Reason> reasons = new HashMap<>();
         ruling.avoided().forEach((address, trouble) -> reasons.put(address, Reason.valueOf(trouble.name())));
+        List<ServiceInstance> best = alive.best(listed);
+        boolean failsOver =
+                best.stream().allMatch(alive::avoids) && ServiceSettings.find(name, settings.fallbacks()) != null;
         Set<InstanceAddress> used =
-                alive.best(listed).stream().map(InstanceAddress::of).collect(Collectors.toSet());
+                failsOver ? Set.of() : best.stream().map(InstanceAddress::of).collect(Collectors.toSet());
         for (ServiceInstance instance : listed) {
             InstanceAddress address = InstanceAddress.of(instance);
             if (!used.contains(address)) {

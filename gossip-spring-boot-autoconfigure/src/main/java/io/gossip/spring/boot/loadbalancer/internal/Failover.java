@@ -1,14 +1,18 @@
 package io.gossip.spring.boot.loadbalancer.internal;
 
 import io.gossip.runtime.Printable;
+import io.gossip.spring.boot.GossipProperties;
 import io.gossip.spring.boot.discovery.PreferredInstances;
 import io.gossip.spring.boot.internal.ImportedService;
 import io.gossip.spring.boot.internal.SelfReport;
+import io.gossip.spring.boot.loadbalancer.internal.ConnectionTests.Result;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -18,7 +22,7 @@ import org.springframework.cloud.client.ServiceInstance;
 
 /**
  * The rule by which calls go to the fallback of a service, by HTTP or gRPC: they do so if the fallback has a better
- * {@link Standing}. Errors and slow answers play no part, because a bad request would then travel to every region. Takes no
+ * {@link Standing}. To take calls from instances that may work, it must also {@linkplain #accepts accept a connection}. Errors and slow answers play no part, because a bad request would then travel to every region. Takes no
  * lock.
  */
 public final class Failover {
@@ -40,6 +44,8 @@ public final class Failover {
     /** A refusing instance is tried again now and then. For the log, that must not end the failover. */
     public static final Duration ENDS_AFTER = Duration.ofSeconds(1);
 
+    private static final int MOST_TESTS = 4;
+
     private static final Logger log = LoggerFactory.getLogger("io.gossip.spring.boot.loadbalancer");
 
     /** @param backSince when the service was first chosen again; null if the last choice was the fallback */
@@ -49,16 +55,16 @@ public final class Failover {
 
     private final String service;
     private final String fallback;
-    private final boolean usesWeights;
+    private final GossipProperties.Loadbalancer settings;
     private final LongSupplier nanoTime;
     private final AtomicReference<@Nullable Ongoing> ongoing = new AtomicReference<>();
     private final LongAdder calls = new LongAdder();
 
     /** @param service the name of the service in the log */
-    public Failover(String service, String fallback, boolean usesWeights, LongSupplier nanoTime) {
+    public Failover(String service, String fallback, GossipProperties.Loadbalancer settings, LongSupplier nanoTime) {
         this.service = service;
         this.fallback = fallback;
-        this.usesWeights = usesWeights;
+        this.settings = settings;
         this.nanoTime = nanoTime;
     }
 
@@ -86,12 +92,24 @@ public final class Failover {
                 : Standing.DOUBTFUL;
     }
 
-    private boolean isDoubtful(ServiceInstance instance) {
+    /** Tests a few usable instances at once, and finds out whether one accepts. Completes normally within half a second. */
+    public CompletableFuture<Boolean> accepts(
+            List<ServiceInstance> instances, Function<ServiceInstance, CompletableFuture<Result>> test) {
+        return instances.stream()
+                .filter(any -> !isDoubtful(any))
+                .limit(MOST_TESTS)
+                .map(any -> test.apply(any).thenApply(Result.ACCEPTED::equals))
+                .reduce((one, other) -> one.thenCombine(other, Boolean::logicalOr))
+                .orElse(CompletableFuture.completedFuture(false));
+    }
+
+    /** Whether an instance is no better than {@link Standing#DOUBTFUL}. */
+    public boolean isDoubtful(ServiceInstance instance) {
         Map<String, String> metadata = instance.getMetadata();
-        return PreferredInstances.isSuspected(instance)
+        return (settings.avoidSuspected() && PreferredInstances.isSuspected(instance))
                 || SelfReport.isUnhealthy(instance)
                 || (metadata != null && ImportedService.isStale(metadata))
-                || (usesWeights && SelfReport.weightOf(instance) == 0);
+                || (settings.useWeights() && SelfReport.weightOf(instance) == 0);
     }
 
     /** Notes a choice between the service and its fallback, and logs when a failover begins or ends. */

@@ -18,6 +18,6 @@ public final class Failovers extends PerService<Failover> {
         String fallback = ServiceSettings.find(service.replace(BalancedService.GRPC, ""), settings.fallbacks());
         return fallback == null
                 ? null
-                : findOrCreate(service, () -> new Failover(service, fallback, settings.useWeights(), System::nanoTime));
+                : findOrCreate(service, () -> new Failover(service, fallback, settings, System::nanoTime));
     }
 }

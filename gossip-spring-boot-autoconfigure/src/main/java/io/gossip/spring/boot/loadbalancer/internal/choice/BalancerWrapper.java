@@ -108,17 +108,21 @@ public final class BalancerWrapper implements BeanPostProcessor {
     private ReactorServiceInstanceLoadBalancer ranking(
             Supplier<ServiceInstanceListSupplier> chain, IntSupplier counter) {
         BalancedService service = beans.getBean(BalancedService.class);
-        Hints hints = new Hints(beans.getBean(LoadBalancerClientFactory.class).getProperties(service.name()));
+        LoadBalancerClientFactory factory = beans.getBean(LoadBalancerClientFactory.class);
+        Hints hints = new Hints(factory.getProperties(service.name()));
         Connectivity connectivity = testsConnections.get() ? beans.getBean(Connectivity.class) : null;
         RankingLoadBalancer own = new RankingLoadBalancer(service, counter, chain, hints, connectivity);
         Fallback fallback = beans.getBeanProvider(Fallback.class).getIfAvailable();
-        return fallback == null
-                ? own
-                : new FailoverLoadBalancer(
-                        own,
-                        new RankingLoadBalancer(
-                                fallback.service(), roundRobin(), fallback::suppliers, hints, connectivity),
-                        fallback);
+        if (fallback == null) {
+            return own;
+        }
+        RankingLoadBalancer other = new RankingLoadBalancer(
+                fallback.service(),
+                roundRobin(),
+                () -> FallbackSuppliers.like(chain, fallback, factory),
+                hints,
+                connectivity);
+        return new FailoverLoadBalancer(own, other, fallback, beans.getBean(Connectivity.class), System::nanoTime);
     }
 
     private static IntSupplier roundRobin() {

@@ -1,19 +1,30 @@
 package io.gossip.spring.boot.loadbalancer.internal.choice;
 
 import io.gossip.spring.boot.loadbalancer.internal.Attempts;
+import io.gossip.spring.boot.loadbalancer.internal.ConnectionTests.Result;
+import io.gossip.spring.boot.loadbalancer.internal.Connectivity;
 import io.gossip.spring.boot.loadbalancer.internal.Failover;
 import io.gossip.spring.boot.loadbalancer.internal.Failover.Standing;
 import io.gossip.spring.boot.loadbalancer.internal.Fallback;
 import io.gossip.spring.boot.loadbalancer.internal.InstanceAddress;
+import io.gossip.spring.boot.loadbalancer.internal.Ranking;
+import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.LongSupplier;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.cloud.client.ServiceInstance;
 import org.springframework.cloud.client.loadbalancer.Request;
 import org.springframework.cloud.client.loadbalancer.Response;
+import org.springframework.cloud.client.loadbalancer.RetryableRequestContext;
 import org.springframework.cloud.loadbalancer.core.ReactorServiceInstanceLoadBalancer;
+import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
 /**
@@ -23,59 +34,138 @@ import reactor.core.publisher.Mono;
 @SuppressWarnings("rawtypes") // as Spring Cloud declares Request
 final class FailoverLoadBalancer implements ReactorServiceInstanceLoadBalancer {
 
+    private static final long TEST_AGAIN_AFTER = Duration.ofSeconds(1).toNanos();
+    private static final long TEST_HOLDS_FOR = Duration.ofMinutes(1).toNanos();
+
+    /** @param before the result of the test before, which counts until this one has ended; null if there is no recent one */
+    private record Reach(
+            long nanos,
+            CompletableFuture<Boolean> accepts,
+            @Nullable Boolean before) {}
+
     private final RankingLoadBalancer own;
     private final RankingLoadBalancer other;
     private final Fallback fallback;
     private final Failover failover;
+    private final Connectivity connectivity;
+    private final LongSupplier nanoTime;
+    private final AtomicBoolean prepared = new AtomicBoolean();
+    private volatile @Nullable Reach reach;
 
-    FailoverLoadBalancer(RankingLoadBalancer own, RankingLoadBalancer other, Fallback fallback) {
+    FailoverLoadBalancer(
+            RankingLoadBalancer own,
+            RankingLoadBalancer other,
+            Fallback fallback,
+            Connectivity connectivity,
+            LongSupplier nanoTime) {
         this.own = own;
         this.other = other;
         this.fallback = fallback;
         this.failover = fallback.failover();
+        this.connectivity = connectivity;
+        this.nanoTime = nanoTime;
     }
 
     @Override
     public Mono<Response<ServiceInstance>> choose(Request request) {
         Attempts attempts = Attempts.of(request);
-        Set<InstanceAddress> refused = attempts == null ? Set.of() : attempts.refused();
+        if (!prepared.get() && !prepared.getAndSet(true)) {
+            // A first lookup may take time and another thread, which should not happen in the moment of trouble.
+            var unused =
+                    Mono.defer(() -> other.offered(request)).onErrorComplete().subscribe();
+        }
         return own.offered(request)
-                .flatMap(offered -> failsOver(offered, request, refused).flatMap(away -> {
-                    RankingLoadBalancer first = away ? other : own;
-                    return (away ? other.offered(request) : Mono.just(offered))
-                            .flatMap(list -> first.choose(list, request, attempts, refusing -> {
-                                Set<InstanceAddress> all = new HashSet<>(refused);
-                                all.addAll(refusing);
-                                return failsOver(offered, request, all)
-                                        .filter(now -> !now.equals(away))
-                                        .flatMap(now -> (away ? own : other).chooseTested(request, attempts));
-                            }));
-                }))
+                .flatMap(
+                        offered -> refusing(attempts).flatMap(refusing -> choose(offered, request, attempts, refusing)))
                 .doOnNext(response -> record(response.getServer(), request, attempts));
     }
 
+    private Mono<Response<ServiceInstance>> choose(
+            List<ServiceInstance> offered,
+            Request request,
+            @Nullable Attempts attempts,
+            Set<InstanceAddress> refusing) {
+        return failsOver(offered, request, attempts, refusing)
+                .flatMap(away -> (away ? other.offered(request) : Mono.just(offered))
+                        .flatMap(list -> (away ? other : own).choose(list, request, attempts, further -> {
+                            Set<InstanceAddress> all = new HashSet<>(refusing);
+                            all.addAll(further);
+                            return failsOver(offered, request, attempts, all)
+                                    .filter(now -> !now.equals(away))
+                                    .flatMap(now -> (away ? own : other).chooseTested(request, attempts));
+                        })));
+    }
+
+    /** Tests the instances of the earlier attempts, because an application's own retry does not say why it has repeated one. */
+    private Mono<Set<InstanceAddress>> refusing(@Nullable Attempts attempts) {
+        return attempts == null || attempts.instances().isEmpty()
+                ? Mono.just(Set.of())
+                : Flux.fromIterable(List.copyOf(attempts.instances()))
+                        .filter(any -> !connectivity.isRefusing(any))
+                        .filterWhen(
+                                any -> Attempts.await(connectivity.test(any)).map(Result.REFUSED::equals))
+                        .map(InstanceAddress::of)
+                        .collect(Collectors.toSet());
+    }
+
     /**
-     * Looks at all instances of the service, and not just at those that its suppliers offer: they leave out other zones, and
-     * the instance that has just answered with an error. Suppliers may also have instances that no registry lists.
+     * Compares the instances that the suppliers allow for the call, and not just those that they prefer.
      *
-     * @param refused the instances that have refused this call or its test
+     * @param refusing the instances that have refused a test for this call
      */
-    private Mono<Boolean> failsOver(List<ServiceInstance> offered, Request request, Set<InstanceAddress> refused) {
-        Predicate<ServiceInstance> unreachable =
-                any -> own.rulesOut(any, request) || (!refused.isEmpty() && refused.contains(InstanceAddress.of(any)));
-        Standing ofOffered = failover.standing(offered, unreachable);
-        if (ofOffered == Standing.USABLE) {
+    private Mono<Boolean> failsOver(
+            List<ServiceInstance> offered,
+            Request request,
+            @Nullable Attempts attempts,
+            Set<InstanceAddress> refusing) {
+        ServiceInstance previous = previous(request, attempts);
+        if (previous != null && !RankingLoadBalancer.isIdempotent(request)) {
+            // Spring's retry for WebClient repeats even a POST that has arrived.
+            return Mono.just(fallback.has(previous));
+        }
+        Predicate<ServiceInstance> unreachable = any ->
+                own.rulesOut(any, request) || (!refusing.isEmpty() && refusing.contains(InstanceAddress.of(any)));
+        if (failover.standing(offered, unreachable) == Standing.USABLE) {
             return Mono.just(false);
         }
-        return Mono.zip(
-                        fallback.ownInstances().get().next(),
-                        fallback.instances().get().next(),
-                        (here, there) -> {
-                            Standing ofFallback = failover.standing(there, unreachable);
-                            return ofFallback.isBetterThan(ofOffered)
-                                    && ofFallback.isBetterThan(failover.standing(here, unreachable));
-                        })
-                .onErrorReturn(false);
+        // Spring Cloud hides the instance that a retry comes from, which may have answered with an error.
+        List<ServiceInstance> hidden =
+                previous == null || offered.isEmpty() || fallback.has(previous) ? List.of() : List.of(previous);
+        Ranking ranking = new Ranking(unreachable, any -> false).withUnwell(failover::isDoubtful);
+        return own.ranked(request, ranking).flatMap(allowed -> {
+            Standing here = failover.standing(
+                    Stream.of(offered, allowed, hidden).flatMap(List::stream).toList(), unreachable);
+            return here == Standing.USABLE
+                    ? Mono.just(false)
+                    : other.ranked(request, ranking).flatMap(there -> {
+                        boolean better = failover.standing(there, unreachable).isBetterThan(here);
+                        return better && here == Standing.DOUBTFUL ? isReachable(there, attempts) : Mono.just(better);
+                    });
+        });
+    }
+
+    /** The instance of the attempt before this one, if any. */
+    private static @Nullable ServiceInstance previous(@Nullable Request request, @Nullable Attempts attempts) {
+        if (attempts != null) {
+            return attempts.last();
+        }
+        return request != null && request.getContext() instanceof RetryableRequestContext retry
+                ? retry.getPreviousServiceInstance()
+                : null;
+    }
+
+    /** Only the first call in a minute waits for the test, since a fallback that is out of reach does not answer it. */
+    private Mono<Boolean> isReachable(List<ServiceInstance> there, @Nullable Attempts attempts) {
+        Reach last = reach;
+        long now = nanoTime.getAsLong();
+        if (last == null || now - last.nanos >= TEST_AGAIN_AFTER) {
+            Boolean before = (last != null && now - last.nanos < TEST_HOLDS_FOR) ? last.accepts.getNow(false) : null;
+            last = new Reach(now, failover.accepts(there, connectivity::test), before);
+            reach = last;
+        }
+        return last.before == null && RankingLoadBalancer.canWait(attempts) && !last.accepts.isDone()
+                ? Attempts.await(last.accepts)
+                : Mono.just(last.accepts.getNow(Boolean.TRUE.equals(last.before)));
     }
 
     private void record(@Nullable ServiceInstance chosen, Request request, @Nullable Attempts attempts) {

@@ -116,6 +116,11 @@ public final class RankingLoadBalancer implements ReactorServiceInstanceLoadBala
         return suppliers.offered(request);
     }
 
+    /** The instances that the suppliers allow for a call if their preferences see only those that rank best. */
+    Mono<List<ServiceInstance>> ranked(Request request, Ranking ranking) {
+        return suppliers.ranked(request, ranking);
+    }
+
     /** @param elsewhere may answer a call instead if all instances refuse its test, and gets their addresses; null if nothing can */
     Mono<Response<ServiceInstance>> choose(
             List<ServiceInstance> offered,
@@ -126,8 +131,11 @@ public final class RankingLoadBalancer implements ReactorServiceInstanceLoadBala
             log.warn("No servers available for service: {}", Printable.of(service.name()));
             return Mono.just(new EmptyResponse());
         }
+        // A call has few attempts, and must not spend them all before it learns that it should go elsewhere.
+        boolean testsAll =
+                elsewhere != null && connectivity != null && !tried(attempts).isEmpty();
         return pick(offered, request, tried(attempts))
-                .flatMap(chosen -> needsTest(chosen, request) && canWait(attempts)
+                .flatMap(chosen -> testsAll || (needsTest(chosen, request) && canWait(attempts))
                         ? tested(chosen, request, attempts, elsewhere)
                         : Mono.just(response(chosen, request, attempts)));
     }
@@ -220,7 +228,7 @@ public final class RankingLoadBalancer implements ReactorServiceInstanceLoadBala
                 + offered.size();
     }
 
-    private static boolean isIdempotent(Request request) {
+    static boolean isIdempotent(Request request) {
         RequestData call = Attempts.dataOf(request);
         return call == null
                 || call.getHttpMethod() == null
@@ -270,7 +278,7 @@ public final class RankingLoadBalancer implements ReactorServiceInstanceLoadBala
     }
 
     /** On an event loop, waiting for a test moves the call to another thread. */
-    private static boolean canWait(@Nullable Attempts attempts) {
+    static boolean canWait(@Nullable Attempts attempts) {
         return !NonBlockingThreads.includeCurrent() || (attempts != null && attempts.mayChangeThread());
     }
 

@@ -17,6 +17,7 @@ import org.springframework.cloud.client.loadbalancer.Request;
 import org.springframework.cloud.loadbalancer.core.CachingServiceInstanceListSupplier;
 import org.springframework.cloud.loadbalancer.core.DelegatingServiceInstanceListSupplier;
 import org.springframework.cloud.loadbalancer.core.RequestBasedStickySessionServiceInstanceListSupplier;
+import org.springframework.cloud.loadbalancer.core.RetryAwareServiceInstanceListSupplier;
 import org.springframework.cloud.loadbalancer.core.SameInstancePreferenceServiceInstanceListSupplier;
 import org.springframework.cloud.loadbalancer.core.SelectedInstanceCallback;
 import org.springframework.cloud.loadbalancer.core.ServiceInstanceListSupplier;
@@ -92,6 +93,14 @@ final class SupplierChain {
     /** Whether the chain has a place for the ranking, which also refreshes the service for each call. */
     boolean isRanked() {
         return ranked.obtain();
+    }
+
+    /** The classes that decide which instances a first attempt may go to, from the top of the chain. */
+    List<Class<?>> kinds() {
+        return links().stream()
+                .filter(link -> !(link instanceof RetryAwareServiceInstanceListSupplier))
+                .<Class<?>>map(Object::getClass)
+                .toList();
     }
 
     private boolean has(Class<?> link) {

@@ -2,6 +2,7 @@ package io.gossip.spring.boot.loadbalancer.internal.choice;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gossip.spring.boot.GossipProperties.Loadbalancer;
 import io.gossip.spring.boot.discovery.GossipServiceInstance;
 import io.gossip.spring.boot.loadbalancer.internal.Attempts;
 import io.gossip.spring.boot.loadbalancer.internal.BalancedService;
@@ -27,7 +28,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.cloud.client.ServiceInstance;
 import org.springframework.cloud.client.loadbalancer.DefaultRequest;
 import org.springframework.cloud.client.loadbalancer.RequestData;
-import org.springframework.cloud.client.loadbalancer.RequestDataContext;
+import org.springframework.cloud.client.loadbalancer.RetryableRequestContext;
 import org.springframework.cloud.loadbalancer.core.ReactorServiceInstanceLoadBalancer;
 import org.springframework.cloud.loadbalancer.core.ServiceInstanceListSupplier;
 import org.springframework.http.HttpHeaders;
@@ -40,14 +41,15 @@ class FailoverLoadBalancerTest {
 
     private static final int FAILED = 0;
 
-    /** Nothing but a refusal tells a caller of {@code REFUSING}. */
+    /** Nothing but a call or a test tells a caller of the last two. */
     enum State {
         WELL,
         SUSPECTED,
         UNHEALTHY,
         STALE,
         KILLED,
-        REFUSING
+        REFUSING,
+        SILENT
     }
 
     @ParameterizedTest
@@ -64,6 +66,7 @@ class FailoverLoadBalancerTest {
             SUSPECTED             | STALE     | 1
             UNHEALTHY             | UNHEALTHY | 1
             SUSPECTED             | REFUSING  | 1
+            UNHEALTHY             | SILENT    | 1
             SUSPECTED             | ''        | 1
             """)
     void callsGoToTheFallbackOnlyIfItHasABetterInstance(String own, String fallback, String ports) {
@@ -79,7 +82,7 @@ class FailoverLoadBalancerTest {
 
     @Test
     void aCallerThatRemembersNoRefusalsStillFailsOver() {
-        Caller caller = new Caller(states("REFUSING REFUSING"), states("WELL"), true, false);
+        Caller caller = new Caller(states("REFUSING ".repeat(8)), states("WELL"), true, false);
 
         assertThat(List.of(caller.call("GET"), caller.call("GET"), caller.call("POST")))
                 .containsOnly(11);
@@ -130,22 +133,30 @@ class FailoverLoadBalancerTest {
     void aCallerWithAFallbackIsNeverWorseOffThanOneWithout() {
         for (int seed = 0; seed < 1_000; seed++) {
             SplittableRandom random = new SplittableRandom(seed);
-            Supplier<List<State>> some = () -> random.ints(random.nextInt(4), 0, State.values().length)
+            // Calls to a silent instance among others fail with or without a fallback, so just a whole fallback is
+            // silent.
+            Supplier<List<State>> some = () -> random.ints(random.nextInt(7), 0, State.SILENT.ordinal())
                     .mapToObj(index -> State.values()[index])
                     .toList();
             List<State> own = some.get();
-            List<State> fallback = some.get();
+            List<State> fallback = random.nextInt(8) == 0 ? List.of(State.SILENT, State.SILENT) : some.get();
+            boolean remembers = random.nextBoolean();
             List<String> methods =
                     random.ints(20, 0, 2).mapToObj(List.of("GET", "POST")::get).toList();
 
             List<Integer> with = methods.stream()
-                    .map(new Caller(own, fallback, true, true)::call)
+                    .map(new Caller(own, fallback, true, remembers)::call)
                     .toList();
             List<Integer> without = methods.stream()
-                    .map(new Caller(own, fallback, false, true)::call)
+                    .map(new Caller(own, fallback, false, remembers)::call)
                     .toList();
 
             if (own.contains(State.WELL)) {
+                assertThat(with)
+                        .as("seed %d: %s, %s", seed, own, fallback)
+                        .allMatch(port -> port > FAILED && port < 11);
+            }
+            if (own.contains(State.WELL) && !own.contains(State.REFUSING) && !own.contains(State.KILLED)) {
                 assertThat(with).as("seed %d", seed).isEqualTo(without);
             } else if (!without.contains(FAILED) || fallback.contains(State.WELL)) {
                 assertThat(with).as("seed %d: %s, %s", seed, own, fallback).doesNotContain(FAILED);
@@ -163,7 +174,8 @@ class FailoverLoadBalancerTest {
     private static final class Caller {
 
         final FakeHosts hosts = new FakeHosts();
-        final Failover failover = new Failover("inventory", "inventory-west", false, hosts::nanoTime);
+        final Failover failover =
+                new Failover("inventory", "inventory-west", new Loadbalancer(true, true, true), hosts::nanoTime);
         final List<ServiceInstance> own;
         List<ServiceInstance> offered;
         private final Connectivity connectivity;
@@ -176,9 +188,11 @@ class FailoverLoadBalancerTest {
             List<ServiceInstance> far = instances("inventory-west", 11, fallbackStates);
             RankingLoadBalancer here = balancer(hosts.service(connectivity, false, () -> own), () -> offered);
             BalancedService there = hosts.service(connectivity, false, () -> far);
-            Fallback fallback =
-                    new Fallback(failover, there, supplier(() -> far), supplier(() -> own), supplier(() -> far));
-            balancer = failsOver ? new FailoverLoadBalancer(here, balancer(there, () -> far), fallback) : here;
+            Fallback fallback = new Fallback(failover, there, supplier(() -> far));
+            balancer = failsOver
+                    ? new FailoverLoadBalancer(
+                            here, balancer(there, () -> far), fallback, connectivity, hosts::nanoTime)
+                    : here;
         }
 
         /** Repeats a refused call as the clients do, and returns the port that has answered. */
@@ -188,6 +202,9 @@ class FailoverLoadBalancerTest {
                 if (hosts.accepting.contains(chosen.getPort())) {
                     connectivity.answered(chosen);
                     return chosen.getPort();
+                }
+                if (hosts.silent.contains(chosen.getPort())) {
+                    break;
                 }
                 connectivity.confirmRefusal(chosen).join();
                 if (attempts.lastIfRepeatable().block() == null) {
@@ -204,7 +221,7 @@ class FailoverLoadBalancerTest {
                     new HttpHeaders(),
                     new LinkedMultiValueMap<>(),
                     Map.of(Attempts.ATTRIBUTE, attempts));
-            return balancer.choose(new DefaultRequest<>(new RequestDataContext(call, "")))
+            return balancer.choose(new DefaultRequest<>(new RetryableRequestContext(attempts.last(), call, "")))
                     .block()
                     .getServer();
         }
@@ -224,6 +241,8 @@ class FailoverLoadBalancerTest {
         private ServiceInstance instance(String service, int port, State state) {
             if (state == State.KILLED) {
                 hosts.killed.add("node-" + port);
+            } else if (state == State.SILENT) {
+                hosts.silent.add(port);
             } else if (state != State.REFUSING) {
                 hosts.accepting.add(port);
             }
