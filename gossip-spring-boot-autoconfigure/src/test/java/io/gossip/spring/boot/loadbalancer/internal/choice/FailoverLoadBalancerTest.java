@@ -135,7 +135,7 @@ class FailoverLoadBalancerTest {
             SplittableRandom random = new SplittableRandom(seed);
             // Calls to a silent instance among others fail with or without a fallback, so just a whole fallback is
             // silent.
-            Supplier<List<State>> some = () -> random.ints(random.nextInt(7), 0, State.SILENT.ordinal())
+            Supplier<List<State>> some = () -> random.ints(random.nextInt(7), 0, State.values().length - 1)
                     .mapToObj(index -> State.values()[index])
                     .toList();
             List<State> own = some.get();
