@@ -4,6 +4,7 @@ import io.gossip.discovery.Catalog;
 import io.gossip.discovery.ServiceInstance;
 import io.gossip.discovery.internal.Rendezvous;
 import io.gossip.discovery.internal.Rendezvous.Candidate;
+import io.gossip.discovery.internal.ServiceNames;
 import io.gossip.runtime.Subscription;
 import java.util.List;
 import java.util.Optional;
@@ -95,23 +96,11 @@ public final class KeyOwners {
         Known last = known;
         Catalog now = catalog.get();
         if (last.catalog != now) {
-            List<ServiceInstance> instances = instancesIn(now);
+            List<ServiceInstance> instances = now.instances(ServiceNames.asListed(service, now.services()));
             last = new Known(now, instances, instances == last.instances ? last.choice : choiceAmong(instances));
             known = last;
         }
         return last;
-    }
-
-    /** As for the load balancer, case matters only if two services differ in nothing else. */
-    private List<ServiceInstance> instancesIn(Catalog now) {
-        List<ServiceInstance> exact = now.instances(service);
-        return exact.isEmpty()
-                ? now.services().stream()
-                        .filter(service::equalsIgnoreCase)
-                        .findFirst()
-                        .map(now::instances)
-                        .orElse(List.of())
-                : exact;
     }
 
     private static Rendezvous<ServiceInstance> choiceAmong(List<ServiceInstance> instances) {

@@ -29,32 +29,18 @@ public final class Rendezvous<T> {
      */
     public record Candidate(String id, Map<String, String> metadata, boolean suspected) {
 
-        private static final int WARM = 100;
-
         /** {@return whether it takes only calls whose hint asks for it} */
         public boolean isHintedOnly() {
-            return Boolean.parseBoolean(text("gossip-hinted-only"));
+            return ReportTags.isTrue(metadata.get(ReportTags.HINTED_ONLY));
         }
 
         boolean isUnhealthy() {
-            return Boolean.parseBoolean(text(ReportTags.UNHEALTHY));
+            return ReportTags.isTrue(metadata.get(ReportTags.UNHEALTHY));
         }
 
         double weight() {
-            return (double) number("weight", 0, Integer.MAX_VALUE, 1) * number(ReportTags.WARMTH, 1, WARM, WARM);
-        }
-
-        private String text(String name) {
-            return metadata.getOrDefault(name, "").strip();
-        }
-
-        private int number(String name, int least, int most, int otherwise) {
-            try {
-                int number = text(name).isEmpty() ? otherwise : Integer.parseInt(text(name));
-                return number >= least && number <= most ? number : otherwise;
-            } catch (NumberFormatException e) {
-                return otherwise;
-            }
+            return (double) ReportTags.weight(metadata.get(ReportTags.WEIGHT))
+                    * ReportTags.warmth(metadata.get(ReportTags.WARMTH));
         }
     }
 

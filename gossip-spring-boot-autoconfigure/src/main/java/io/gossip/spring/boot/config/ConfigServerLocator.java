@@ -2,6 +2,7 @@ package io.gossip.spring.boot.config;
 
 import io.gossip.discovery.Catalog;
 import io.gossip.discovery.ServiceCatalog;
+import io.gossip.discovery.internal.ServiceNames;
 import io.gossip.spring.boot.EarlyLookup;
 import io.gossip.spring.boot.discovery.GossipServiceInstance;
 import java.io.UncheckedIOException;
@@ -145,17 +146,8 @@ final class ConfigServerLocator
         }
     }
 
-    /**
-     * Ignores case, because callers use the name of a service as a host name. A service with exactly this name is
-     * preferred.
-     */
     private static List<ServiceInstance> instances(Catalog catalog, String serviceId) {
-        return catalog.services().stream()
-                .filter(serviceId::equalsIgnoreCase)
-                .sorted((one, another) -> Boolean.compare(another.equals(serviceId), one.equals(serviceId)))
-                .findFirst()
-                .stream()
-                .flatMap(service -> catalog.instances(service).stream())
+        return catalog.instances(ServiceNames.asListed(serviceId, catalog.services())).stream()
                 .<ServiceInstance>map(GossipServiceInstance::new)
                 .toList();
     }

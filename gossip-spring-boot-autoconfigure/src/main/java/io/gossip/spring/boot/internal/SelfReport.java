@@ -26,13 +26,13 @@ public record SelfReport(boolean unhealthy, boolean failing, int warmth, int wei
     public static final String WARMTH = ReportTags.WARMTH;
 
     /** Metadata that is {@code true} for an instance that calls must ask for. */
-    public static final String HINTED_ONLY = "gossip-hinted-only";
+    public static final String HINTED_ONLY = ReportTags.HINTED_ONLY;
 
     /** Metadata with the weight, named as in Spring Cloud LoadBalancer. */
-    public static final String WEIGHT = "weight";
+    public static final String WEIGHT = ReportTags.WEIGHT;
 
     /** The report of an instance that says nothing. */
-    public static final SelfReport NONE = new SelfReport(false, false, 100, 1, false);
+    public static final SelfReport NONE = of(Map.of());
 
     /**
      * Reads a report.
@@ -42,11 +42,11 @@ public record SelfReport(boolean unhealthy, boolean failing, int warmth, int wei
      */
     public static SelfReport of(Map<String, String> metadata) {
         return new SelfReport(
-                isTrue(metadata.get(UNHEALTHY)),
-                isTrue(metadata.get(FAILING)),
-                warmth(metadata.get(WARMTH)),
-                weight(metadata.get(WEIGHT)),
-                isTrue(metadata.get(HINTED_ONLY)));
+                ReportTags.isTrue(metadata.get(UNHEALTHY)),
+                ReportTags.isTrue(metadata.get(FAILING)),
+                ReportTags.warmth(metadata.get(WARMTH)),
+                ReportTags.weight(metadata.get(WEIGHT)),
+                ReportTags.isTrue(metadata.get(HINTED_ONLY)));
     }
 
     /** Reads the report of an instance of any registry. */
@@ -62,7 +62,7 @@ public record SelfReport(boolean unhealthy, boolean failing, int warmth, int wei
      * @return whether its health check fails
      */
     public static boolean isUnhealthy(ServiceInstance instance) {
-        return isTrue(value(instance, UNHEALTHY));
+        return ReportTags.isTrue(value(instance, UNHEALTHY));
     }
 
     /**
@@ -72,7 +72,7 @@ public record SelfReport(boolean unhealthy, boolean failing, int warmth, int wei
      * @return whether it answers its calls with errors
      */
     public static boolean isFailing(ServiceInstance instance) {
-        return isTrue(value(instance, FAILING));
+        return ReportTags.isTrue(value(instance, FAILING));
     }
 
     /**
@@ -82,7 +82,7 @@ public record SelfReport(boolean unhealthy, boolean failing, int warmth, int wei
      * @return from 1 to 100
      */
     public static int warmthOf(ServiceInstance instance) {
-        return warmth(value(instance, WARMTH));
+        return ReportTags.warmth(value(instance, WARMTH));
     }
 
     /**
@@ -92,7 +92,7 @@ public record SelfReport(boolean unhealthy, boolean failing, int warmth, int wei
      * @return 0 or more
      */
     public static int weightOf(ServiceInstance instance) {
-        return weight(value(instance, WEIGHT));
+        return ReportTags.weight(value(instance, WEIGHT));
     }
 
     /**
@@ -102,32 +102,11 @@ public record SelfReport(boolean unhealthy, boolean failing, int warmth, int wei
      * @return whether it takes only calls whose hint asks for it
      */
     public static boolean isHintedOnly(ServiceInstance instance) {
-        return isTrue(value(instance, HINTED_ONLY));
+        return ReportTags.isTrue(value(instance, HINTED_ONLY));
     }
 
     private static @Nullable String value(ServiceInstance instance, String key) {
         Map<String, String> metadata = instance.getMetadata();
         return metadata == null ? null : metadata.get(key);
-    }
-
-    private static int warmth(@Nullable String value) {
-        return number(value, 1, 100, NONE.warmth);
-    }
-
-    private static int weight(@Nullable String value) {
-        return number(value, 0, Integer.MAX_VALUE, NONE.weight);
-    }
-
-    private static boolean isTrue(@Nullable String value) {
-        return value != null && Boolean.parseBoolean(value.strip());
-    }
-
-    private static int number(@Nullable String value, int least, int most, int otherwise) {
-        try {
-            int number = value == null ? otherwise : Integer.parseInt(value.strip());
-            return number >= least && number <= most ? number : otherwise;
-        } catch (NumberFormatException e) {
-            return otherwise;
-        }
     }
 }
