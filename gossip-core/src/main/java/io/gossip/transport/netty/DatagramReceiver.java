@@ -67,6 +67,13 @@ final class DatagramReceiver extends InboundHandler {
         }
     }
 
+    @Override
+    public void channelReadComplete(ChannelHandlerContext ctx) {
+        if (quic != null) {
+            quic.readComplete();
+        }
+    }
+
     /** Passes a packet to the node. */
     void deliver(InetSocketAddress sender, ByteBuf content) {
         Transport.Handler receiver = handler;

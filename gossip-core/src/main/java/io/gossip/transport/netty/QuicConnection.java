@@ -24,6 +24,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.ToLongFunction;
 import javax.net.ssl.SSLHandshakeException;
 import org.jspecify.annotations.Nullable;
 
@@ -43,6 +44,7 @@ final class QuicConnection extends InboundHandler {
     private static final long SILENCE_NANOS = Duration.ofMillis(100).toNanos();
 
     private static final long HANDSHAKE_NANOS = Duration.ofSeconds(5).toNanos();
+    private static final long LOSS_CHECK_NANOS = Duration.ofMillis(100).toNanos();
     private static final int MAX_REPEATED_PACKETS = 16;
 
     private enum State {
@@ -67,6 +69,8 @@ final class QuicConnection extends InboundHandler {
     private Timer deadline;
     private @Nullable Timer silence;
     private long receivedBefore;
+    private Timer lossCheck = () -> {};
+    private long lostBefore;
 
     /**
      * Starts the deadline of the handshake.
@@ -134,7 +138,32 @@ final class QuicConnection extends InboundHandler {
         QuicStream stream = new QuicStream(endpoint, this);
         streams.add(stream);
         stream.ended.addListener(done -> streams.remove(stream));
+        checkForLossIn(LOSS_CHECK_NANOS);
         return stream;
+    }
+
+    /**
+     * Makes sure that lost packets of streams are sent again. If Netty 4.2.20 finds its timer overdue while it sends, it
+     * declares packets lost, but repeats them only when it next has a reason to send, which a waiting stream never
+     * gives it. The checks go on after the last stream, at growing intervals, because the peer may still lack its end.
+     */
+    private void checkForLossIn(long nanos) {
+        lossCheck.cancel();
+        if (state == State.CLOSED) {
+            return;
+        }
+        lossCheck = loop.schedule(nanos, () -> {
+            long lost = state == State.HANDSHAKE ? 0 : count(QuicConnectionStats::lost);
+            if (lost > lostBefore) {
+                lostBefore = lost;
+                endpoint.resumeSending();
+            }
+            if (!streams.isEmpty()) {
+                checkForLossIn(LOSS_CHECK_NANOS);
+            } else if (nanos < endpoint.node.config().closeTimeout().toNanos() / 2) {
+                checkForLossIn(2 * nanos);
+            }
+        });
     }
 
     /** Stops using an open connection for anything new. */
@@ -159,7 +188,7 @@ final class QuicConnection extends InboundHandler {
 
     /** Measures the silence from the first thing that is sent after the peer's last packet. */
     private void expectAcknowledgement() {
-        long received = receivedPackets();
+        long received = count(QuicConnectionStats::recv);
         if (silence != null) {
             if (received == receivedBefore) {
                 return;
@@ -171,7 +200,7 @@ final class QuicConnection extends InboundHandler {
         QuicConnectionPathStats path = channel().collectPathStats(0).getNow();
         silence = loop.schedule(SILENCE_NANOS + (path == null ? 0 : 2 * path.rtt()), () -> {
             silence = null;
-            if (receivedPackets() == received) {
+            if (count(QuicConnectionStats::recv) == received) {
                 repeatPackets();
                 retire();
             }
@@ -179,9 +208,9 @@ final class QuicConnection extends InboundHandler {
         });
     }
 
-    private long receivedPackets() {
+    private long count(ToLongFunction<QuicConnectionStats> packets) {
         QuicConnectionStats stats = channel().collectStats().getNow();
-        return stats == null ? 0 : stats.recv();
+        return stats == null ? 0 : packets.applyAsLong(stats);
     }
 
     private void repeatPackets() {
@@ -213,6 +242,7 @@ final class QuicConnection extends InboundHandler {
         endpoint.closed(this);
         handshakeEnded.trySuccess(null);
         deadline.cancel();
+        lossCheck.cancel();
         if (silence != null) {
             silence.cancel();
             repeatPackets();

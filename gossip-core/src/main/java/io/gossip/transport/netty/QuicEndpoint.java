@@ -50,6 +50,7 @@ final class QuicEndpoint {
     /** The handshake proves that the path carries this size. With larger packets, streams would stall in some tunnels. */
     private static final int PACKET_BYTES = QuicPackets.MIN_BYTES;
 
+    private static final long RESUME_DELAY_NANOS = Duration.ofMillis(100).toNanos();
     private static final Duration IDLE_TIMEOUT = Duration.ofMinutes(10);
     private static final int WINDOW_BYTES = 1024 * 1024;
     private static final int QUEUED_DATAGRAMS = 256;
@@ -75,6 +76,8 @@ final class QuicEndpoint {
     private final Set<QuicConnection> all = new HashSet<>();
     private Transport.@Nullable Handler handler;
     private long nextHandshakeAt;
+    private boolean sendAtOnce;
+    private boolean resumeScheduled;
 
     /** Adds QUIC to a socket that is not being read yet. */
     QuicEndpoint(QuicConfig config, StreamContext node, Channel udp, InboundLimit limit, DatagramReceiver packets) {
@@ -124,12 +127,38 @@ final class QuicEndpoint {
 
     /** Handles a QUIC packet and releases it. */
     void read(DatagramPacket packet) {
+        if (sendAtOnce) {
+            readComplete();
+        }
         if (QuicPackets.isForClient(packet.content())) {
-            beforeClient.fireChannelRead(packet).fireChannelReadComplete();
+            beforeClient.fireChannelRead(packet);
         } else if (handler != null) {
-            beforeServer.fireChannelRead(packet).fireChannelReadComplete();
+            beforeServer.fireChannelRead(packet);
         } else {
             packet.release();
+        }
+    }
+
+    /** Sends the end of a stream before another packet is read, because that packet may make quiche forget the stream. */
+    void sendBeforeNextRead() {
+        sendAtOnce = true;
+    }
+
+    /** Lets the connections answer the packets that were read in a row, with one acknowledgement for all of them. */
+    void readComplete() {
+        sendAtOnce = false;
+        beforeServer.fireChannelReadComplete();
+        beforeClient.fireChannelReadComplete(); // the server's codec does not pass the event on
+    }
+
+    /** Makes Netty send what it has queued. It can only do that for all connections, so requests are collected first. */
+    void resumeSending() {
+        if (!resumeScheduled) {
+            resumeScheduled = true;
+            node.loop().schedule(RESUME_DELAY_NANOS, () -> {
+                resumeScheduled = false;
+                udp.pipeline().fireChannelWritabilityChanged();
+            });
         }
     }
 

@@ -6,11 +6,12 @@ import io.gossip.transport.Connection;
 import io.gossip.transport.ConnectionHandler;
 import io.gossip.transport.Transport;
 import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.socket.ChannelInputShutdownReadComplete;
+import io.netty.handler.codec.quic.DefaultQuicStreamFrame;
 import io.netty.handler.codec.quic.QuicChannel;
 import io.netty.handler.codec.quic.QuicStreamChannel;
-import io.netty.handler.codec.quic.QuicStreamFrame;
 import io.netty.handler.codec.quic.QuicStreamType;
 import io.netty.util.concurrent.Promise;
 import java.io.IOException;
@@ -27,6 +28,10 @@ import org.jspecify.annotations.Nullable;
  * <p>Each direction starts with one byte, and a stream is open when the peer's byte has arrived. Until then the node
  * has sent nothing, so the stream can safely be opened again if the peer no longer has the connection. A stream ends
  * normally when both ends have closed it, which shows that the peer has received everything.
+ *
+ * <p><b>The last frame carries data if possible.</b> Netty's library quiche forgets a stream when the peer has ended it
+ * and acknowledged all bytes, even if an empty last frame is still unsent or lost. So that frame gets the last bytes of
+ * the message, or a zero byte if the peer has closed the stream and ignores what arrives.
  */
 @SuppressWarnings("FutureReturnValueIgnored") // there is nothing to do if a reset fails
 final class QuicStream extends InboundHandler implements Connection, Access.Source {
@@ -55,6 +60,9 @@ final class QuicStream extends InboundHandler implements Connection, Access.Sour
     private boolean allSent;
     private long unsentBytes;
     private Timer deadline = () -> {};
+
+    /** The bytes of the last {@link #send}. They wait until the current task ends, in case it closes the stream. */
+    private ByteBuf held = Unpooled.EMPTY_BUFFER;
 
     QuicStream(QuicEndpoint endpoint, QuicConnection connection) {
         this.endpoint = endpoint;
@@ -128,18 +136,35 @@ final class QuicStream extends InboundHandler implements Connection, Access.Sour
         if (unsentBytes + bytes.remaining() > limit) {
             cut(new IOException("more than " + limit + " bytes wait to be sent to " + remoteAddress()));
         } else {
-            write(bytes.duplicate());
+            flush();
+            unsentBytes += bytes.remaining();
+            held = channel().alloc().directBuffer(bytes.remaining()).writeBytes(bytes.duplicate());
+            node.loop().execute(this::flush);
         }
     }
 
     private void greet() {
-        write(ByteBuffer.allocate(1));
+        write(zeroByte(), () -> {});
     }
 
-    private void write(ByteBuffer bytes) {
-        int length = bytes.remaining();
-        unsentBytes += length;
-        write(channel().alloc().directBuffer(length).writeBytes(bytes), () -> unsentBytes -= length);
+    private ByteBuf zeroByte() {
+        return channel().alloc().directBuffer(1).writeZero(1);
+    }
+
+    private void flush() {
+        ByteBuf bytes = takeHeld();
+        int length = bytes.readableBytes();
+        if (length > 0 && state == State.OPEN) {
+            write(bytes, () -> unsentBytes -= length);
+        } else {
+            bytes.release();
+        }
+    }
+
+    private ByteBuf takeHeld() {
+        ByteBuf bytes = held;
+        held = Unpooled.EMPTY_BUFFER;
+        return bytes;
     }
 
     private void write(Object message, Runnable then) {
@@ -157,11 +182,13 @@ final class QuicStream extends InboundHandler implements Connection, Access.Sour
         if (state == State.OPEN) {
             state = State.CLOSING;
             endWithin(node.config().closeTimeout());
+            ByteBuf last = !held.isReadable() && channel().isInputShutdown() ? zeroByte() : takeHeld();
             // Not shutdownOutput(), which overtakes queued bytes.
-            write(QuicStreamFrame.EMPTY_FIN, () -> {
+            write(new DefaultQuicStreamFrame(last, true), () -> {
                 allSent = true;
                 endIfComplete();
             });
+            endpoint.sendBeforeNextRead();
         }
     }
 

@@ -12,6 +12,7 @@ import io.gossip.testing.UdpRelay;
 import io.gossip.transport.Connection;
 import io.gossip.transport.netty.QuicConfig.Certificates;
 import io.gossip.transport.netty.TestNode.Stream;
+import io.netty.buffer.Unpooled;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.net.InetSocketAddress;
@@ -24,7 +25,10 @@ import java.util.List;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 import javax.management.JMException;
 import javax.management.ObjectName;
@@ -119,6 +123,30 @@ class QuicTransportIT {
         transfer(server.address(), 20 * 1024 * 1024);
     }
 
+    /** Both nodes share a thread, so the receiver finds many packets whenever it reads. */
+    @Test
+    void packetsThatArriveTogetherShareAnAcknowledgement() throws Exception {
+        transfer(2_000_000);
+        assertThat(relay.seen().stream().filter(packet -> packet.length < 100).count())
+                .isLessThan(relay.seen().size() / 4);
+    }
+
+    @Test
+    void packetsThatArriveTogetherWithTheEndOfTheConnectionAreDelivered() throws Exception {
+        transfer(server.address(), 1);
+        client.loop.execute(() -> {
+            for (int i = 0; i < 40; i++) {
+                client.send(server.address(), new byte[] {8, (byte) i});
+            }
+            client.close();
+        });
+        await().until(() -> server.packets.stream()
+                        .map(packet -> packet.bytes()[1])
+                        .distinct()
+                        .count()
+                == 40);
+    }
+
     @Test
     void streamsSurvivePacketLoss() throws Exception {
         transfer(1);
@@ -127,6 +155,90 @@ class QuicTransportIT {
         for (int i = 0; i < 10; i++) {
             transfer(50_000);
         }
+    }
+
+    /** The sender pauses, as for a garbage collection, around the acknowledgement that shows the loss. */
+    @Test
+    void lostPacketIsSentAgainIfItsTimerExpiresDuringAPause() throws Exception {
+        transfer(1);
+        client.onPacket = () -> LockSupport.parkNanos(Duration.ofMillis(15).toNanos());
+        byte[] pause = text(MESSAGE);
+        for (int i = 0; i < 5; i++) {
+            AtomicInteger full = new AtomicInteger();
+            AtomicBoolean paused = new AtomicBoolean();
+            relay.filter(packet -> {
+                if (packet.length > 1_000 && packet[0] > 0 && full.incrementAndGet() == 2) {
+                    return List.of(); // not the first, whose acknowledgement the server would ask for again
+                }
+                boolean pauses = full.get() >= 2 && isForClient(packet) && !paused.getAndSet(true);
+                return pauses ? List.of(pause, packet, pause, pause, pause) : List.of(packet);
+            });
+            transfer(2_700);
+        }
+    }
+
+    /** The client's packets are held back until it acknowledges the server's bytes, and the next answers are lost. */
+    @Test
+    void lostEndOfAStreamIsSentAgainAlthoughAllItsBytesAreAcknowledged() throws Exception {
+        CompletableFuture<Connection> accepted = accept(new Stream());
+        Stream stream = connect().awaitOpened();
+        List<byte[]> held = new ArrayList<>();
+        AtomicBoolean answered = new AtomicBoolean();
+        AtomicBoolean released = new AtomicBoolean();
+        AtomicInteger toLose = new AtomicInteger(2);
+        relay.filter(packet -> {
+            if (released.get()) {
+                return isForClient(packet) && toLose.getAndDecrement() > 0 ? List.of() : List.of(packet);
+            } else if (isForClient(packet)) {
+                answered.compareAndSet(false, packet.length > 1_000);
+                return List.of(packet);
+            }
+            held.add(packet);
+            released.set(answered.get());
+            return released.get() ? held : List.of();
+        });
+        client.loop.execute(() -> {
+            stream.connection.close();
+            accepted.join().send(ByteBuffer.allocate(1_000));
+        });
+        assertThat(stream.awaitClosed().cause).isNull();
+    }
+
+    @Test
+    void endOfAStreamTravelsWithItsLastBytes() throws Exception {
+        CompletableFuture<Connection> accepted = accept(new Stream());
+        Stream stream = connect().awaitOpened();
+        AtomicBoolean answered = new AtomicBoolean();
+        relay.filter(packet -> isForClient(packet) && (packet.length < 1_000 || answered.getAndSet(true))
+                ? List.of()
+                : List.of(packet));
+        server.loop.execute(() -> {
+            accepted.join().send(ByteBuffer.allocate(1_000));
+            accepted.join().close();
+        });
+        assertThat(stream.awaitClosed().cause).isNull();
+        assertThat(stream.bytes).isEqualTo(1_000);
+    }
+
+    /** The client closes when it has the answer, and reads the server's end in the same batch of packets. */
+    @Test
+    void streamEndsIfBothEndsCloseItAtOnce() throws Exception {
+        Stream atServer = new Stream();
+        CompletableFuture<Connection> accepted = accept(atServer);
+        Stream atClient = client.connectOverQuic(server.address(), new Stream() {
+            @Override
+            public void received(Connection stream, ByteBuffer content) {
+                stream.close();
+            }
+        });
+        atClient.awaitOpened();
+        server.loop.execute(() -> {
+            accepted.join().send(ByteBuffer.allocate(10));
+            server.loop.execute(accepted.join()::close); // in a packet of its own, as older nodes send it
+        });
+        assertThat(atClient.awaitClosed().cause).isNull();
+        assertThat(atServer.awaitClosed().cause).isNull();
+        assertThat(atServer.bytes).isZero();
     }
 
     @Test
@@ -277,6 +389,19 @@ class QuicTransportIT {
         client.nextPacket();
     }
 
+    private CompletableFuture<Connection> accept(Stream handler) {
+        CompletableFuture<Connection> accepted = new CompletableFuture<>();
+        server.acceptor = connection -> {
+            accepted.complete(connection);
+            return handler;
+        };
+        return accepted;
+    }
+
+    private static boolean isForClient(byte[] packet) {
+        return QuicPackets.isForClient(Unpooled.wrappedBuffer(packet));
+    }
+
     private Stream connect() {
         return client.connectOverQuic(relay.address(), new Stream());
     }
@@ -309,6 +434,7 @@ class QuicTransportIT {
             }
         });
         assertThat(sent.awaitClosed().cause).isNull();
+        assertThat(sent.bytes).isZero();
         assertThat(received.get().awaitClosed().cause).isNull();
         assertThat(received.get().bytes).isEqualTo(size);
         assertThat(received.get().hash).isEqualTo(Arrays.hashCode(message));

@@ -45,6 +45,7 @@ final class TestNode implements Transport.Handler {
     final BlockingQueue<String> insecure = new LinkedBlockingQueue<>();
     volatile boolean peersReadQuic = true;
     volatile int connections;
+    volatile Runnable onPacket = () -> {};
 
     /** Set before streams come in. */
     volatile Function<Connection, ConnectionHandler> acceptor = connection -> new Stream();
@@ -126,6 +127,7 @@ final class TestNode implements Transport.Handler {
         byte[] bytes = new byte[packet.remaining()];
         packet.get(bytes);
         packets.add(new Packet(source, bytes));
+        onPacket.run();
     }
 
     @Override
