@@ -68,7 +68,7 @@ final class AgentApplication extends SpringApplication {
     static boolean needsWholeApplication(Environment environment) {
         Binder binder = Binder.get(environment);
         return AgentDefaults.hasWebServer(binder)
-                || ClusterLinks.areConfigured(binder)
+                || ClusterLinks.areConfigured(environment)
                 || SWITCHES.stream().anyMatch(name -> AgentProperties.isOn(binder, name))
                 || !Set.of("", "readiness", "none").contains(AgentProperties.text(binder, "gossip.registration.health"))
                 || binder.bind("management.endpoint.health.group", Bindable.mapOf(String.class, Object.class))

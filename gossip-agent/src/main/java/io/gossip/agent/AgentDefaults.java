@@ -86,7 +86,7 @@ final class AgentDefaults implements ApplicationListener<ApplicationEnvironmentP
         if (port.equals("-1") || (port.isEmpty() && (agent.check() != null || agent.file() != null))) {
             defaults.put(WEB_TYPE, "none");
         }
-        if (ClusterLinks.hasImports(binder)) {
+        if (ClusterLinks.hasImports(environment)) {
             // Spring Boot would take the whole agent out of service when the certificate for one import expires.
             defaults.put("management.health.ssl.enabled", false);
         }

@@ -34,7 +34,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -227,25 +226,32 @@ class SeveralClustersIT {
                 .contains("UP");
     }
 
+    /** TLS hands over whole records, so a single read of this answer takes half an hour. */
     @Test
-    void anAnswerThatTricklesInIsGivenUp(CapturedOutput log) throws Exception {
-        HttpsServer slow = HttpsServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), ports + 1), 0);
-        slow.setHttpsConfigurator(new HttpsConfigurator(
+    void anAnswerThatTricklesInIsGivenUpAndTheNextRequestWorks(CapturedOutput log) throws Exception {
+        byte[] answer = ("{'services':{'billing':[{'id':'a','host':'127.0.0.1','port':80,'secure':false}]}}"
+                        + " ".repeat(40_000))
+                .replace('\'', '"')
+                .getBytes(UTF_8);
+        HttpsServer exporter = HttpsServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        exporter.setHttpsConfigurator(new HttpsConfigurator(
                 exporter(0).getBean(SslBundles.class).getBundle("ours").createSslContext()));
-        slow.createContext("/", exchange -> {
-            exchange.sendResponseHeaders(200, 0);
-            while (true) {
-                exchange.getResponseBody().write(' ');
-                exchange.getResponseBody().flush();
-                LockSupport.parkNanos(Duration.ofMillis(100).toNanos());
+        exporter.createContext("/", exchange -> {
+            try (exchange) {
+                exchange.sendResponseHeaders(200, answer.length);
+                exchange.getResponseBody().write(answer);
             }
         });
-        slow.start();
-        running.add(() -> slow.stop(0));
+        exporter.start();
+        running.add(() -> exporter.stop(0));
+        SlowProxy proxy = new SlowProxy(ports + 1, exporter.getAddress(), answer.length / 2);
+        running.add(proxy);
 
-        agent("east", imports("slow", 1));
+        agent("east", imports("west", 1));
 
-        soon().until(() -> log.getAll().contains("its answer takes more than 15 s"));
+        soon().until(() -> imported().size() == 1);
+        assertThat(log.getAll()).contains("its answer takes more than 15 s");
+        soon().until(proxy::isSlowConnectionClosed);
     }
 
     private List<ServiceInstance> imported() {

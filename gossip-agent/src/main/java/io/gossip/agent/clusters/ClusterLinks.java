@@ -16,20 +16,22 @@ import org.springframework.core.env.Environment;
 public final class ClusterLinks {
 
     /** Whether the agent exports or imports. Fails if one of those properties is invalid. */
-    public static boolean areConfigured(Binder binder) {
-        boolean imports = hasImports(binder);
-        return ExportSettings.of(binder) != null || imports;
+    public static boolean areConfigured(Environment environment) {
+        boolean imports = hasImports(environment);
+        return ExportSettings.of(Binder.get(environment)) != null || imports;
     }
 
-    public static boolean hasImports(Binder binder) {
-        return !ImportSettings.of(binder).isEmpty();
+    public static boolean hasImports(Environment environment) {
+        return !ImportSettings.of(environment).isEmpty();
     }
 
     @Bean
     @Nullable
     ExportServer exportServer(GossipNode node, SslBundles bundles, MeterRegistry meters, Environment environment) {
-        ExportSettings settings = ExportSettings.of(Binder.get(environment));
-        return settings == null ? null : new ExportServer(node, settings, bundles, meters);
+        Binder binder = Binder.get(environment);
+        ExportSettings settings = ExportSettings.of(binder);
+        boolean hasSeeds = !Values.list(binder, "gossip.seeds").isEmpty();
+        return settings == null ? null : new ExportServer(node, settings, hasSeeds, bundles, meters);
     }
 
     @Bean
@@ -37,7 +39,7 @@ public final class ClusterLinks {
     Importer importer(
             GossipNode node, Offers offers, SslBundles bundles, MeterRegistry meters, Environment environment) {
         Binder binder = Binder.get(environment);
-        List<ImportSettings> imports = ImportSettings.of(binder);
+        List<ImportSettings> imports = ImportSettings.of(environment);
         return imports.isEmpty()
                 ? null
                 : new Importer(node, offers, imports, Room.forEach(imports.size(), binder), bundles, meters);

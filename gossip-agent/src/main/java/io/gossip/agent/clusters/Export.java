@@ -4,6 +4,7 @@ import static java.util.function.Predicate.not;
 
 import io.gossip.discovery.Catalog;
 import io.gossip.discovery.ServiceInstance;
+import io.gossip.discovery.internal.ServiceNames;
 import io.gossip.serf.Member;
 import io.gossip.serf.MemberStatus;
 import io.gossip.spring.boot.internal.ImportedService;
@@ -36,19 +37,24 @@ final class Export {
     record Entry(String id, String host, int port, boolean secure, Map<String, String> metadata) {}
 
     private final ExportSettings settings;
+    private final boolean hasSeeds;
     private final BooleanSupplier fetching;
     private final LongSupplier nanoTime;
-    private final long started;
+    private long warmingSince;
     private boolean hasMetOthers;
     private boolean warm;
     private @Nullable Long cutOffAt;
 
-    /** @param fetching whether the node still waits for the instances or the metadata of a member */
-    Export(ExportSettings settings, BooleanSupplier fetching, LongSupplier nanoTime) {
+    /**
+     * @param hasSeeds whether the node is told to join others, and so is not meant to be a cluster of its own
+     * @param fetching whether the node still waits for the instances or the metadata of a member
+     */
+    Export(ExportSettings settings, boolean hasSeeds, BooleanSupplier fetching, LongSupplier nanoTime) {
         this.settings = settings;
+        this.hasSeeds = hasSeeds;
         this.fetching = fetching;
         this.nanoTime = nanoTime;
-        this.started = nanoTime.getAsLong();
+        this.warmingSince = nanoTime.getAsLong();
     }
 
     /**
@@ -68,20 +74,26 @@ final class Export {
             seesAny |= own.stream().anyMatch(not(ServiceInstance::suspected));
         }
         boolean alone = members.stream().filter(Export::answers).limit(2).count() < 2;
-        hasMetOthers |= !alone;
+        if (!alone && !hasMetOthers) {
+            hasMetOthers = true;
+            warmingSince = nanoTime.getAsLong();
+        }
         if (isCutOff(members, alone)
                 || (alone && !seesAny && (!hasMetOthers || members.stream().anyMatch(Export::isLost)))) {
             return null;
         }
         warm = warm
-                || nanoTime.getAsLong() - started >= WARM_UP.toNanos()
-                || (services.values().stream().noneMatch(List::isEmpty) && !fetching.getAsBoolean());
+                || nanoTime.getAsLong() - warmingSince >= WARM_UP.toNanos()
+                || (hasMetOthers && services.values().stream().noneMatch(List::isEmpty) && !fetching.getAsBoolean());
         return warm ? services : null;
     }
 
     /** A member that has failed stays suspected if most members fell silent together. */
     private boolean isCutOff(List<Member> members, boolean alone) {
-        if (members.stream().noneMatch(any -> any.suspected() && (alone || any.status() == MemberStatus.FAILED))) {
+        boolean missesSeeds = hasSeeds && !hasMetOthers;
+        if (!missesSeeds
+                && members.stream()
+                        .noneMatch(any -> any.suspected() && (alone || any.status() == MemberStatus.FAILED))) {
             cutOffAt = null;
             return false;
         }
@@ -97,15 +109,8 @@ final class Export {
         return member.status() == MemberStatus.FAILED || (member.status() == MemberStatus.ALIVE && member.suspected());
     }
 
-    /** As for callers, another case counts if no service has the exact name. */
     private static List<ServiceInstance> instancesOf(String service, Catalog catalog) {
-        String listed = catalog.instances(service).isEmpty()
-                ? catalog.services().stream()
-                        .filter(service::equalsIgnoreCase)
-                        .findFirst()
-                        .orElse(service)
-                : service;
-        return catalog.instances(listed).stream()
+        return catalog.instances(ServiceNames.asListed(service, catalog.services())).stream()
                 .filter(not(ImportedService::isImported))
                 .toList();
     }

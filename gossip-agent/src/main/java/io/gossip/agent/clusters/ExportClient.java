@@ -1,15 +1,12 @@
 package io.gossip.agent.clusters;
 
 import io.gossip.agent.internal.Http;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.InterruptedIOException;
 import java.net.HttpURLConnection;
 import java.net.URI;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.zip.GZIPInputStream;
 import javax.net.ssl.HttpsURLConnection;
@@ -33,7 +30,10 @@ final class ExportClient {
     record Download(@Nullable String tag, byte[] json) {}
 
     private final @Nullable String password;
-    private volatile SSLSocketFactory sockets = HttpsURLConnection.getDefaultSSLSocketFactory();
+    private volatile SSLSocketFactory tls = HttpsURLConnection.getDefaultSSLSocketFactory();
+
+    /** Serves many requests, because a connection is kept alive just for the same factory. */
+    private ClosableSockets sockets = new ClosableSockets(tls);
 
     ExportClient(ImportSettings settings, SslBundles bundles) {
         this.password = settings.password();
@@ -45,7 +45,7 @@ final class ExportClient {
     }
 
     private void use(SslBundle bundle) {
-        sockets = bundle.createSslContext().getSocketFactory();
+        tls = bundle.createSslContext().getSocketFactory();
     }
 
     /**
@@ -56,6 +56,10 @@ final class ExportClient {
      */
     @Nullable
     Download next(URI url, @Nullable String known) throws IOException {
+        if (!sockets.uses(tls)) {
+            sockets.close();
+            sockets = new ClosableSockets(tls);
+        }
         HttpsURLConnection connection = (HttpsURLConnection) url.toURL().openConnection();
         connection.setSSLSocketFactory(sockets);
         connection.setInstanceFollowRedirects(false);
@@ -70,12 +74,13 @@ final class ExportClient {
         }
         CompletableFuture<Void> end =
                 new CompletableFuture<Void>().orTimeout(LONGEST_REQUEST.toNanos(), TimeUnit.NANOSECONDS);
-        var unused = end.exceptionallyAsync(late -> {
-            connection.disconnect();
+        ClosableSockets used = sockets;
+        var unused = end.exceptionally(late -> {
+            used.close();
             return null;
         });
         try {
-            return answer(connection, known != null, end);
+            return answer(connection, known != null);
         } catch (IOException | RuntimeException e) { // a connection that is closed meanwhile may throw anything
             throw new IOException(
                     end.isDone() ? "its answer takes more than " + LONGEST_REQUEST.toSeconds() + " s" : e.getMessage(),
@@ -85,8 +90,7 @@ final class ExportClient {
         }
     }
 
-    private static @Nullable Download answer(HttpURLConnection connection, boolean waits, Future<?> end)
-            throws IOException {
+    private static @Nullable Download answer(HttpURLConnection connection, boolean waits) throws IOException {
         int status = connection.getResponseCode();
         if (status == HttpURLConnection.HTTP_NOT_MODIFIED && waits) {
             return null;
@@ -103,15 +107,8 @@ final class ExportClient {
         }
         try (InputStream in = connection.getInputStream();
                 InputStream plain = "gzip".equals(connection.getContentEncoding()) ? new GZIPInputStream(in) : in) {
-            ByteArrayOutputStream json = new ByteArrayOutputStream();
-            byte[] buffer = new byte[8_192];
-            for (int length; json.size() <= ExportReader.MAX_ANSWER_BYTES && (length = plain.read(buffer)) >= 0; ) {
-                if (end.isDone()) {
-                    throw new InterruptedIOException();
-                }
-                json.write(buffer, 0, length);
-            }
-            return new Download(connection.getHeaderField(HttpHeaders.ETAG), json.toByteArray());
+            byte[] json = plain.readNBytes(ExportReader.MAX_ANSWER_BYTES + 1);
+            return new Download(connection.getHeaderField(HttpHeaders.ETAG), json);
         }
     }
 }

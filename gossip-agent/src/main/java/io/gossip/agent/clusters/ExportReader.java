@@ -18,7 +18,10 @@ import tools.jackson.core.json.JsonFactory;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Turns the answer of another cluster, which may contain anything, into instances under the names that they have here. */
+/**
+ * Turns the answer of another cluster, which may contain anything, into instances under the names that they have here. Used by
+ * one thread.
+ */
 final class ExportReader {
 
     static final int MAX_ANSWER_BYTES = 8_000_000;
@@ -30,9 +33,12 @@ final class ExportReader {
                     StreamReadConstraints.builder().maxTokenCount(1_000_000).build())
             .build());
 
+    private record Omission(String service, String reason) {}
+
     private final ImportSettings settings;
     private final Room room;
     private final BiConsumer<String, String> ignored;
+    private final List<Omission> omissions = new ArrayList<>();
 
     /** @param ignored is told the name of a service, and why it, or one of its instances, is left out */
     ExportReader(ImportSettings settings, Room room, BiConsumer<String, String> ignored) {
@@ -47,6 +53,7 @@ final class ExportReader {
      * @throws IOException if the answer is no export, or exceeds a limit
      */
     Map<String, List<ProxiedInstance>> read(byte[] answer) throws IOException {
+        omissions.clear();
         Map<String, JsonNode> exported = services(answer);
         Map<String, List<ProxiedInstance>> services = new HashMap<>();
         int count = 0;
@@ -56,7 +63,7 @@ final class ExportReader {
             services.put(settings.localName(service), instances);
             JsonNode entries = exported.get(service);
             if (entries == null || !entries.isArray()) {
-                ignored.accept(service, "that cluster does not export it");
+                leaveOut(service, "that cluster does not export it");
                 continue;
             }
             Set<String> ids = new HashSet<>();
@@ -69,7 +76,7 @@ final class ExportReader {
                     instances.add(instance);
                     bytes += size;
                 } catch (IllegalArgumentException e) {
-                    ignored.accept(service, "an instance is invalid: " + Printable.of(String.valueOf(e.getMessage())));
+                    leaveOut(service, "an instance is invalid: " + Printable.of(String.valueOf(e.getMessage())));
                 }
                 if (++count > room.instances() || bytes > room.bytes()) {
                     throw new IOException("it has more than the " + room.instances() + " instances or " + room.bytes()
@@ -78,6 +85,16 @@ final class ExportReader {
             }
         }
         return services;
+    }
+
+    /** Reports again what the last answer lacked. An alert needs a counter that rises for as long as the fault lasts. */
+    void unchanged() {
+        omissions.forEach(omission -> ignored.accept(omission.service, omission.reason));
+    }
+
+    private void leaveOut(String service, String reason) {
+        omissions.add(new Omission(service, reason));
+        ignored.accept(service, reason);
     }
 
     private static Map<String, JsonNode> services(byte[] answer) throws IOException {

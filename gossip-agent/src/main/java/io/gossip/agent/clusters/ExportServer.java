@@ -1,6 +1,7 @@
 package io.gossip.agent.clusters;
 
 import io.gossip.GossipNode;
+import io.gossip.agent.internal.WebServers;
 import io.gossip.discovery.Catalog;
 import io.gossip.runtime.ConfigurationException;
 import io.gossip.serf.Member;
@@ -30,6 +31,7 @@ final class ExportServer implements SmartLifecycle {
 
     private final GossipNode node;
     private final ExportSettings settings;
+    private final boolean hasSeeds;
     private final SslBundles bundles;
     private final Counter refused;
     private volatile @Nullable Running running;
@@ -39,9 +41,10 @@ final class ExportServer implements SmartLifecycle {
 
     private @Nullable Catalog seenCatalog;
 
-    ExportServer(GossipNode node, ExportSettings settings, SslBundles bundles, MeterRegistry meters) {
+    ExportServer(GossipNode node, ExportSettings settings, boolean hasSeeds, SslBundles bundles, MeterRegistry meters) {
         this.node = node;
         this.settings = settings;
+        this.hasSeeds = hasSeeds;
         this.bundles = bundles;
         this.refused = Counter.builder("gossip.export.refused")
                 .description("Requests for the export with a missing or wrong password")
@@ -55,11 +58,9 @@ final class ExportServer implements SmartLifecycle {
         factory.setSsl(ssl());
         factory.setSslBundles(bundles);
         ExportServlet servlet = new ExportServlet(settings.password(), refused);
-        WebServer web = factory.getWebServer(
-                context -> context.addServlet("export", servlet).addMapping("/"));
-        web.start();
+        WebServer web = WebServers.start(factory, "export", servlet);
         log.info("Exporting {} on HTTPS port {}", String.join(", ", settings.services()), web.getPort());
-        Export export = new Export(settings, this::isFetching, System::nanoTime);
+        Export export = new Export(settings, hasSeeds, this::isFetching, System::nanoTime);
         running = new Running(web, servlet, new Ticks("gossip-export", () -> update(export, servlet)));
     }
 

@@ -1,10 +1,12 @@
 package io.gossip.agent.clusters;
 
+import io.gossip.agent.internal.Http;
 import io.gossip.runtime.ConfigurationException;
 import io.gossip.spring.boot.internal.ServiceSettings;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -12,9 +14,14 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.StreamSupport;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.boot.context.properties.source.ConfigurationPropertySources;
+import org.springframework.core.env.Environment;
+import org.springframework.core.env.SystemEnvironmentPropertySource;
 
 /**
  * The properties {@code gossip.agent.imports.<name>.*}.
@@ -34,13 +41,15 @@ record ImportSettings(
     /** Kubernetes may set other variables with the prefix. */
     private static final Pattern PROPERTY = Pattern.compile("(?i)(.+)\\.(urls|services|password)(\\.\\d+)?");
 
-    static List<ImportSettings> of(Binder binder) {
+    static List<ImportSettings> of(Environment environment) {
+        Binder binder = Binder.get(environment);
+        rejectAlikeNames(environment);
         List<ImportSettings> imports = new ArrayList<>();
         // An environment variable spells us-west as us.west or uswest, and adds to the same import.
-        binder.bind(PREFIX, Bindable.mapOf(String.class, String.class)).orElse(Map.of()).keySet().stream()
+        properties(binder).keySet().stream()
                 .map(PROPERTY::matcher)
                 .filter(Matcher::matches)
-                .map(property -> property.group(1).replace('.', '-').toLowerCase(Locale.ROOT))
+                .map(ImportSettings::nameIn)
                 .sorted(Comparator.comparing(String::length).reversed())
                 .forEach(name -> {
                     if (imports.stream().noneMatch(known -> ServiceSettings.areAlike(known.name, name))) {
@@ -77,15 +86,57 @@ record ImportSettings(
         if (services.isEmpty()) {
             throw new ConfigurationException(prefix + "services", "missing", "the names of the services to import");
         }
-        String bundle = Values.text(binder, prefix + "ssl-bundle");
+        // Spring Boot alone finds a variable just if it spells both hyphens of us-west.ssl-bundle in the same way.
+        String bundle = properties(binder).entrySet().stream()
+                .filter(property -> ServiceSettings.areAlike(property.getKey(), name + ".ssl-bundle"))
+                .map(property -> Http.unquoted(property.getValue()))
+                .findFirst()
+                .orElse("");
         return new ImportSettings(name, urls, services, bundle, Values.password(binder, prefix + "password"));
+    }
+
+    /** By their names after the prefix, from the source with the highest precedence to that with the lowest. */
+    private static Map<String, String> properties(Binder binder) {
+        return binder.bind(PREFIX, Bindable.mapOf(String.class, String.class)).orElse(Map.of());
+    }
+
+    private static String nameIn(Matcher property) {
+        return property.group(1).replace('.', '-').toLowerCase(Locale.ROOT);
+    }
+
+    /**
+     * Spring Boot takes eu-1 and eu1 for one name, and would mix two such imports. A variable may still spell the name of a file's
+     * import in its own way.
+     */
+    private static void rejectAlikeNames(Environment environment) {
+        var variablesAndOthers = StreamSupport.stream(
+                        ConfigurationPropertySources.get(environment).spliterator(), false)
+                .collect(Collectors.partitioningBy(
+                        source -> source.getUnderlyingSource() instanceof SystemEnvironmentPropertySource));
+        for (var sources : variablesAndOthers.values()) {
+            Map<String, String> names = new HashMap<>();
+            properties(new Binder(sources)).keySet().stream()
+                    .map(PROPERTY::matcher)
+                    .filter(property -> property.matches() && property.group(2).equalsIgnoreCase("urls"))
+                    .map(ImportSettings::nameIn)
+                    .sorted()
+                    .forEach(name -> {
+                        String other = names.putIfAbsent(name.replaceAll("[-_]", ""), name);
+                        if (other != null && !other.equals(name)) {
+                            throw new ConfigurationException(
+                                    PREFIX,
+                                    "named '" + other + "' and '" + name + "'",
+                                    "named so that the imports differ in a letter or digit");
+                        }
+                    });
+        }
     }
 
     /** A path is kept, since a proxy may stand before the exporter. */
     private static URI url(String prefix, String text) {
         URI url = Values.url(text.replaceFirst("/*$", ExportServlet.PATH), "https");
         if (url == null) {
-            throw invalidUrls(prefix, "'" + text + "'");
+            throw invalidUrls(prefix, Http.printable(text));
         }
         return url;
     }

@@ -91,7 +91,9 @@ final class Link {
     private void ask(URI url) throws IOException {
         ExportClient.Download download = exporters.next(url, tag);
         heard = new Heard(download == null ? heard.services : reader.read(download.json()), nanoTime.getAsLong());
-        if (download != null) {
+        if (download == null) {
+            reader.unchanged();
+        } else {
             tag = download.tag();
         }
         if (failing) {

@@ -24,6 +24,9 @@ final class ServiceCopy {
     /** By then, other programs may well have the addresses. */
     static final Duration KEPT_FOR = Duration.ofHours(1);
 
+    /** The list of an agent that claims a link may be this old: it has to notice a cut, and that news has to arrive here. */
+    private static final Duration CLAIM_OUTLASTS_LINK = Link.STALE_AFTER.plusSeconds(2);
+
     /** The entries of another agent for this service. */
     record Peer(long confirmedMillis, List<ProxiedInstance> instances) {}
 
@@ -33,6 +36,10 @@ final class ServiceCopy {
     private final String cluster;
     private List<ProxiedInstance> instances = List.of();
     private long confirmedMillis;
+
+    /** When this agent's own link last confirmed a list. */
+    private long heardMillis;
+
     private State state = new State(List.of(), 0, false);
     private List<ProxiedInstance> entries;
 
@@ -55,19 +62,19 @@ final class ServiceCopy {
     void confirm(List<ProxiedInstance> listed, long millis) {
         instances = listed;
         confirmedMillis = millis;
+        heardMillis = millis;
         offer(new State(listed, ImportedService.LINKED, false));
     }
 
     /** Takes the newest list while this agent has no link. */
     void follow(Collection<Peer> peers, long nowMillis) {
-        long staleAt = nowMillis - Link.STALE_AFTER.toMillis();
         for (Peer peer : peers) {
             if (peer.confirmedMillis == ImportedService.LINKED) {
-                instances = peer.instances;
-                confirmedMillis = Math.max(confirmedMillis, staleAt); // it may take that long to notice a cut
-                offer(new State(instances, 0, false));
+                followLinked(peer, nowMillis - CLAIM_OUTLASTS_LINK.toMillis());
                 return;
             }
+        }
+        for (Peer peer : peers) {
             if (peer.confirmedMillis > confirmedMillis) {
                 instances = peer.instances;
                 confirmedMillis = peer.confirmedMillis;
@@ -76,7 +83,18 @@ final class ServiceCopy {
         if (nowMillis - confirmedMillis > KEPT_FOR.toMillis()) {
             instances = List.of();
         }
-        offer(new State(instances, confirmedMillis, confirmedMillis <= staleAt));
+        offer(new State(instances, confirmedMillis, nowMillis - confirmedMillis >= Link.STALE_AFTER.toMillis()));
+    }
+
+    /** Keeps what this agent has heard itself for as long as that may be newer. */
+    private void followLinked(Peer peer, long provenMillis) {
+        if (heardMillis > provenMillis) {
+            offer(new State(instances, confirmedMillis, false));
+        } else {
+            instances = peer.instances;
+            confirmedMillis = provenMillis;
+            offer(new State(instances, 0, false));
+        }
     }
 
     /** Instances that have not changed stay the same objects, which are not encoded again. */

@@ -46,11 +46,18 @@ final class Values {
         return List.copyOf(services);
     }
 
-    /** An empty password is more likely a missing secret than the wish to have none. */
+    /**
+     * An empty password is more likely a missing secret than the wish to have none. So is a placeholder, which Spring Boot leaves
+     * in the text if it has no value.
+     */
     static @Nullable String password(Binder binder, String property) {
         String password = text(binder, property);
         if (password.isEmpty() && binder.bind(property, String.class).isBound()) {
             throw new ConfigurationException(property, "empty", "a password, or not set");
+        }
+        if (password.matches("(?s).*\\$\\{.+}.*")) {
+            throw new ConfigurationException(
+                    property, "a text with an unresolved ${...}", "a password; set the variable that it names");
         }
         return password.isEmpty() ? null : password;
     }

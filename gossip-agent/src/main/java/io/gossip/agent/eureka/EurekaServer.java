@@ -3,6 +3,7 @@ package io.gossip.agent.eureka;
 import io.gossip.GossipNode;
 import io.gossip.agent.internal.Complaints;
 import io.gossip.agent.internal.Offers;
+import io.gossip.agent.internal.WebServers;
 import io.gossip.runtime.DaemonThreadFactory;
 import java.time.InstantSource;
 import java.util.concurrent.Executors;
@@ -64,9 +65,7 @@ final class EurekaServer implements SmartLifecycle {
         factory.setAddress(properties.listenAddress());
         factory.addConnectorCustomizers(
                 connector -> connector.setEncodedSolidusHandling(EncodedSolidusHandling.PASS_THROUGH.getValue()));
-        WebServer web = factory.getWebServer(
-                context -> context.addServlet("eureka", servlet).addMapping("/"));
-        web.start();
+        WebServer web = WebServers.start(factory, "eureka", servlet);
         log.info(
                 "Standing in for a Eureka server on port {} of {}. Fetches get the status 503 until another agent has been heard, for at most {} s",
                 web.getPort(),

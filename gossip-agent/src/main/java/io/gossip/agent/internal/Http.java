@@ -38,9 +38,12 @@ public final class Http {
         return password.strip().replaceFirst("(?s)^([\"'])(.*)\\1$", "$2").strip();
     }
 
-    /** A URL for messages, in quotes and without a user or password. */
+    /** A URL for messages, in quotes and without the parts that may hold a password: user, query and fragment. */
     public static String printable(String url) {
-        return "'" + url.replaceFirst("(?s)^(\\w+://)?.*@", "$1***@") + "'";
+        String shown = url.matches("(?s).*[?#].*@.*") // either character may be part of a password
+                ? url.replaceFirst("(?s)^(\\w+://)?.*", "$1***")
+                : url.replaceFirst("(?s)^(\\w+://)?.*@", "$1***@").replaceFirst("(?s)([?#]).*", "$1***");
+        return "'" + shown + "'";
     }
 
     public static byte[] gzip(byte[] bytes) {

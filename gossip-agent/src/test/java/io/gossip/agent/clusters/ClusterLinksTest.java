@@ -27,7 +27,7 @@ class ClusterLinksTest {
         variables(Map.of(
                 "GOSSIP_AGENT_IMPORTS_SERVICE_HOST", "10.0.0.1", "GOSSIP_AGENT_EXPORT_SERVICE_HOST", "10.0.0.1"));
 
-        assertThat(ClusterLinks.areConfigured(binder())).isFalse();
+        assertThat(ClusterLinks.areConfigured(environment)).isFalse();
     }
 
     @ParameterizedTest
@@ -37,7 +37,7 @@ class ClusterLinksTest {
                 "imports.US-West.urls= 'https://a:7990/' , https://b/west,;imports.us-west.services=billing, Billing ,stock");
         variables(Map.of(variable, "secret\n"));
 
-        assertThat(ImportSettings.of(binder()))
+        assertThat(ImportSettings.of(environment))
                 .containsExactly(new ImportSettings(
                         "us-west",
                         List.of(URI.create("https://a:7990/v1/services"), URI.create("https://b/west/v1/services")),
@@ -49,12 +49,53 @@ class ClusterLinksTest {
     }
 
     @Test
+    void aPlaceholderSuppliesThePassword() {
+        set("export.services=billing;export.ssl-bundle=b;export.password=${EXPORT_PASSWORD}");
+        variables(Map.of("EXPORT_PASSWORD", "$ecret{}"));
+
+        assertThat(ExportSettings.of(binder()).password()).isEqualTo("$ecret{}");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"US_WEST_SSL_BUNDLE", "US_WEST_SSLBUNDLE", "USWEST_SSL_BUNDLE", "USWEST_SSLBUNDLE"})
+    void aVariableInAnySpellingReplacesTheBundleOfAFile(String variable) {
+        set("imports.us-west.urls=https://a;imports.us-west.services=billing;imports.us-west.ssl-bundle=old");
+        variables(Map.of("GOSSIP_AGENT_IMPORTS_" + variable, "new"));
+
+        assertThat(ImportSettings.of(environment))
+                .extracting(ImportSettings::bundle)
+                .containsExactly("new");
+    }
+
+    @Test
+    void twoImportsWhoseNamesDifferJustInPunctuationAreRejected() {
+        set("imports.eu-1.urls=https://a;imports.eu-1.services=billing");
+        variables(Map.of("GOSSIP_AGENT_IMPORTS_EU1_URLS", "https://b"));
+        assertThat(ImportSettings.of(environment))
+                .as("a variable replaces a value of the file")
+                .hasSize(1);
+
+        variables(Map.of("GOSSIP_AGENT_IMPORTS_EU1_URLS", "https://b", "GOSSIP_AGENT_IMPORTS_EU_1_URLS", "https://c"));
+        assertThatExceptionOfType(ConfigurationException.class)
+                .isThrownBy(() -> ImportSettings.of(environment))
+                .withMessageContaining("'eu-1' and 'eu1'");
+
+        variables(Map.of());
+        set("imports.eu1.urls=https://b;imports.eu1.services=stock");
+        assertThatExceptionOfType(ConfigurationException.class)
+                .isThrownBy(() -> ImportSettings.of(environment))
+                .withMessageContaining("'eu-1' and 'eu1'");
+    }
+
+    @Test
     void variablesAloneDefineAnImport() {
         variables(Map.of(
                 "GOSSIP_AGENT_IMPORTS_US_WEST_URLS", "https://a", "GOSSIP_AGENT_IMPORTS_US_WEST_SERVICES", "billing"));
         set("imports.east.urls[0]=https://b;imports.east.services[0]=billing");
 
-        assertThat(ImportSettings.of(binder())).extracting(ImportSettings::name).containsExactly("us-west", "east");
+        assertThat(ImportSettings.of(environment))
+                .extracting(ImportSettings::name)
+                .containsExactly("us-west", "east");
     }
 
     @Test
@@ -73,9 +114,16 @@ class ClusterLinksTest {
             export.ssl-bundle=                                  | export.ssl-bundle
             export.port=70000                                   | export.port
             export.password=                                    | export.password
+            export.password=${UNSET}                            | export.password
+            export.password=secret-${UNSET}                     | export.password
             export.gateways.stock=https://gate                  | export.gateways.stock
             export.gateways.billing=https://gate/billing        | export.gateways.billing
             export.gateways.billing=https://me:secret@gate      | export.gateways.billing
+            export.gateways.billing=https://gate?password=secret | export.gateways.billing
+            imports.west.urls=https://a?password=secret         | imports.west.urls
+            imports.west.urls=https://a#secret                  | imports.west.urls
+            export.gateways.billing=https://gate?password=a@secret | export.gateways.billing
+            export.gateways.billing=https://me:secret?@gate     | export.gateways.billing
             imports.west.urls=                                  | imports.west.urls
             imports.west.urls=http://a                          | imports.west.urls
             imports.west.urls=a:7990                            | imports.west.urls
@@ -84,6 +132,7 @@ class ClusterLinksTest {
             imports.us-west.urls=https://a;imports.us-west.services=billing;imports.west.services=billing-us | imports.west.services
             imports.west.services=                              | imports.west.services
             imports.west.password=                              | imports.west.password
+            imports.west.password=${UNSET}                      | imports.west.password
             imports.east.password=secret                        | imports.east.urls
             """)
     void anInvalidValueIsRejectedWithItsPropertyAndNoPassword(String setting, String property) {
@@ -91,7 +140,7 @@ class ClusterLinksTest {
                 + setting);
 
         assertThatExceptionOfType(ConfigurationException.class)
-                .isThrownBy(() -> ClusterLinks.areConfigured(binder()))
+                .isThrownBy(() -> ClusterLinks.areConfigured(environment))
                 .withMessageContaining("gossip.agent." + property)
                 .withMessageNotContaining("secret");
     }

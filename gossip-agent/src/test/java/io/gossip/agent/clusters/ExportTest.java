@@ -22,6 +22,8 @@ class ExportTest {
 
     private long nanos;
     private boolean fetching;
+    private String ownService = "gossip-agent";
+    private boolean hasSeeds = true;
     private Export export = exportOf(Map.of(), "billing");
 
     @Test
@@ -48,6 +50,41 @@ class ExportTest {
         nanos += Duration.ofDays(1).toNanos();
 
         assertThat(of()).isNull();
+    }
+
+    @Test
+    void aSidecarThatReachesNoSeedTakesItselfForCutOff() {
+        ownService = "billing";
+        assertThat(of()).isNull();
+        nanos += Export.CUT_OFF_FOR.toNanos() - 1;
+        assertThat(of()).isNull();
+
+        nanos++;
+
+        assertThat(of().get("billing")).extracting(Export.Entry::id).containsExactly("self");
+    }
+
+    @Test
+    void aSidecarWithoutSeedsGivesTheOthersTimeToFindIt() {
+        ownService = "billing";
+        hasSeeds = false;
+        export = exportOf(Map.of(), "billing");
+        assertThat(of()).isNull();
+
+        nanos += Export.WARM_UP.toNanos();
+
+        assertThat(of().get("billing")).extracting(Export.Entry::id).containsExactly("self");
+    }
+
+    @Test
+    void anAgentThatJoinsLateStillWaitsForTheMetadata() {
+        assertThat(of()).isNull();
+        nanos += Duration.ofMinutes(1).toNanos();
+
+        fetching = true;
+        assertThat(of(alive("a", "billing"))).isNull();
+        fetching = false;
+        assertThat(of(alive("a", "billing"))).isNotNull();
     }
 
     @Test
@@ -101,11 +138,14 @@ class ExportTest {
 
     private Export exportOf(Map<String, URI> gateways, String... services) {
         return new Export(
-                new ExportSettings(List.of(services), gateways, null, 0, "any", null), () -> fetching, () -> nanos);
+                new ExportSettings(List.of(services), gateways, null, 0, "any", null),
+                hasSeeds,
+                () -> fetching,
+                () -> nanos);
     }
 
     private Map<String, List<Export.Entry>> of(Member... others) {
-        List<Member> members = Stream.concat(Stream.of(others), Stream.of(alive("self", "gossip-agent")))
+        List<Member> members = Stream.concat(Stream.of(others), Stream.of(alive("self", ownService)))
                 .toList();
         return export.of(members, Catalog.of(members));
     }

@@ -20,11 +20,12 @@ class LinkTest {
     private String answer = "{\"services\":{\"billing\":[{\"id\":\"a\",\"host\":\"h\",\"port\":80,\"secure\":false}]}}";
     private long nanos = Long.MAX_VALUE - 1;
     private int failures;
+    private int leftOut;
 
     private final Link link = new Link(
             ExportReaderTest.WEST,
             this::next,
-            new ExportReader(ExportReaderTest.WEST, Room.ALL, (service, reason) -> {}),
+            new ExportReader(ExportReaderTest.WEST, Room.ALL, (service, reason) -> leftOut++),
             () -> failures++,
             () -> nanos);
 
@@ -80,6 +81,22 @@ class LinkTest {
 
         assertThat(instances()).isNull();
         assertThat(link.age()).hasSeconds(3);
+    }
+
+    @Test
+    void whatIsLeftOutIsReportedWithEachAnswerUntilTheExportIsRepaired() {
+        String valid = answer;
+        answer = "{\"services\":{}}";
+        link.ask();
+        link.ask();
+        assertThat(asked.get(1)).endsWith("waits");
+        assertThat(leftOut).isEqualTo(2);
+
+        answer = valid;
+        link.ask();
+        link.ask();
+
+        assertThat(leftOut).isEqualTo(2);
     }
 
     private List<ProxiedInstance> instances() {

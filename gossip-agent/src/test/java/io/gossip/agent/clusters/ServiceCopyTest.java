@@ -14,6 +14,8 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Two or three agents that import one service, and what callers get from all of them together. */
 class ServiceCopyTest {
@@ -41,7 +43,7 @@ class ServiceCopyTest {
     @Test
     void nothingIsSentToTheMembersWhileNothingChanges() {
         for (Set<Integer> linked : List.of(Set.of(0, 1), Set.of(0), Set.<Integer>of())) {
-            millis += Link.STALE_AFTER.toMillis();
+            millis += 2 * Link.STALE_AFTER.toMillis();
             step(List.of("x"), linked);
             List<List<ProxiedInstance>> before =
                     agents.stream().map(ServiceCopy::entries).toList();
@@ -53,6 +55,29 @@ class ServiceCopyTest {
         }
     }
 
+    /** The first agent's link freezes, which it notices late. The second hears of one more change, and is then refused. */
+    @ParameterizedTest
+    @ValueSource(ints = {100, 1_500, 9_000})
+    void aNewerListOutlastsThatOfAnAgentWhichHasNotYetNoticedItsCut(int millisUntilChange) {
+        agents.add(started());
+        step(List.of("old"), Set.of(0, 1));
+        long frozenAt = millis;
+        long othersKnowAt = frozenAt + Link.STALE_AFTER.toMillis() + 1_000;
+        millis += millisUntilChange;
+        agents.get(1).confirm(List.of(instance("new")), millis);
+
+        for (; millis < othersKnowAt; millis += 200) {
+            follow(agents.get(1));
+            follow(agents.get(2));
+            assertThat(seen()).containsEntry("new", false);
+        }
+        agents.get(0).confirm(List.of(instance("old")), frozenAt);
+        millis += Link.STALE_AFTER.toMillis();
+        step(List.of(), Set.of());
+
+        assertThat(seen()).isEqualTo(Map.of("new", true));
+    }
+
     /** The plain alternative is one agent that never restarts, and hears whatever any of the others hears. */
     @Test
     void callersSeeTheLastListThatAnyAgentHasHeardWhateverFailsAndRestarts() {
@@ -62,7 +87,7 @@ class ServiceCopyTest {
             agents.addAll(List.of(started(), started(), started()).subList(0, random.nextInt(2, 4)));
             List<String> lastHeard = List.of();
             for (int round = 0; round < 30; round++) {
-                millis += random.nextInt(11_000, 60_000);
+                millis += random.nextInt(13_000, 60_000);
                 List<String> truth = Stream.of("w", "x", "y", "z")
                         .filter(any -> random.nextBoolean())
                         .toList();
@@ -93,14 +118,18 @@ class ServiceCopyTest {
             if (linked.contains(turn % agents.size())) {
                 agent.confirm(truth.stream().map(ServiceCopyTest::instance).toList(), millis);
             } else {
-                agent.follow(
-                        agents.stream()
-                                .filter(other -> !other.equals(agent))
-                                .map(ServiceCopyTest::asPeer)
-                                .toList(),
-                        millis);
+                follow(agent);
             }
         }
+    }
+
+    private void follow(ServiceCopy agent) {
+        agent.follow(
+                agents.stream()
+                        .filter(other -> !other.equals(agent))
+                        .map(ServiceCopyTest::asPeer)
+                        .toList(),
+                millis);
     }
 
     private static ServiceCopy.Peer asPeer(ServiceCopy agent) {
