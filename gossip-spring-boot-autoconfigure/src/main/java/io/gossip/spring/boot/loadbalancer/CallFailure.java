@@ -4,6 +4,8 @@ import io.gossip.internal.Internal;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.NoRouteToHostException;
+import java.util.ArrayList;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Classifies a failed call. HTTP clients wrap the cause in different ways. */
@@ -32,13 +34,11 @@ public enum CallFailure {
      */
     public static CallFailure of(@Nullable Throwable thrown) {
         CallFailure found = UNRELATED;
-        Throwable cause = thrown;
-        for (int depth = 0; cause != null && depth < DEEPEST; depth++) {
-            String name = cause.getClass().getSimpleName();
-            if (name.endsWith("AuthorizationException")) {
-                return UNRELATED; // an OAuth 2 client got no token, so it did not call the instance
+        for (Throwable cause : causes(thrown)) {
+            if (isAboutAToken(cause)) {
+                return UNRELATED;
             }
-            if (name.endsWith("TimeoutException")) {
+            if (cause.getClass().getSimpleName().endsWith("TimeoutException")) {
                 return BROKEN;
             }
             if (cause instanceof ConnectException || cause instanceof NoRouteToHostException) {
@@ -46,8 +46,24 @@ public enum CallFailure {
             } else if (cause instanceof IOException && found == UNRELATED) {
                 found = BROKEN;
             }
-            cause = cause.getCause();
         }
         return found;
+    }
+
+    /** Whether an OAuth 2 client got no token, so that it did not call the instance. */
+    static boolean lacksAToken(@Nullable Throwable thrown) {
+        return causes(thrown).stream().anyMatch(CallFailure::isAboutAToken);
+    }
+
+    private static boolean isAboutAToken(Throwable cause) {
+        return cause.getClass().getSimpleName().endsWith("AuthorizationException");
+    }
+
+    private static List<Throwable> causes(@Nullable Throwable thrown) {
+        List<Throwable> causes = new ArrayList<>();
+        for (Throwable cause = thrown; cause != null && causes.size() < DEEPEST; cause = cause.getCause()) {
+            causes.add(cause);
+        }
+        return causes;
     }
 }

@@ -121,7 +121,7 @@ final class CallResults implements LoadBalancerLifecycle<Object, Object, Service
      * failure. If it has another cause, it hits all instances alike, and speaks against none.
      */
     private static Outcome outcomeOf(@Nullable Throwable thrown) {
-        if (CallFailure.of(thrown) == CallFailure.REFUSED) {
+        if (CallFailure.of(thrown) == CallFailure.REFUSED || CallFailure.lacksAToken(thrown)) {
             return Outcome.REJECTED;
         }
         int status = status(thrown);

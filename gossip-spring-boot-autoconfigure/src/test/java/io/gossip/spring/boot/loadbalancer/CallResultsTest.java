@@ -146,6 +146,10 @@ class CallResultsTest {
                 arguments(HttpStatus.SERVICE_UNAVAILABLE, true),
                 arguments(new SocketTimeoutException(), true),
                 arguments(new EOFException(), true),
+                arguments(new ClientAuthorizationException(new ConnectException()), false),
+                arguments(
+                        new IllegalStateException(new ClientAuthorizationException(new SocketTimeoutException())),
+                        false),
                 arguments(new IllegalStateException("what a filter has made of an answer"), true),
                 arguments(new HttpServerErrorException(HttpStatus.BAD_GATEWAY), true),
                 arguments(new HttpClientErrorException(HttpStatus.NOT_FOUND), false),

@@ -21,12 +21,6 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @ExtendWith(QuietLog.class)
 class RandomServicesTest {
 
-    /**
-     * Shows a limit that the manual names, with or without zones: one of two instances is unhealthy before its first call,
-     * so the caller cannot know that it would accept the calls that the other one rejects.
-     */
-    private static final long NEVER_CALLED_AND_UNHEALTHY = 203;
-
     /** The shares of lost calls, in percent. */
     record Result(long seed, int calls, double ours, double roundRobin) {
 
@@ -84,9 +78,7 @@ class RandomServicesTest {
             Files.writeString(Path.of(System.getProperty("services.chart")), Chart.of(all));
         }
 
-        assertThat(worse)
-                .filteredOn(result -> result.seed() != NEVER_CALLED_AND_UNHEALTHY)
-                .hasSizeLessThanOrEqualTo((all.size() - 1) / 1_000);
+        assertThat(worse).hasSizeLessThanOrEqualTo((all.size() - 1) / 1_000);
         assertThat(ours).isLessThanOrEqualTo(all.size() < 1_000 ? 100 : roundRobin - 1);
     }
 

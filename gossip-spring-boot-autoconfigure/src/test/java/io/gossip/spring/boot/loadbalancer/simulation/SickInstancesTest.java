@@ -11,6 +11,7 @@ import io.gossip.spring.boot.internal.SelfReport;
 import io.gossip.spring.boot.loadbalancer.simulation.Traffic.Call;
 import io.gossip.spring.boot.loadbalancer.simulation.Traffic.Kind;
 import java.util.List;
+import java.util.Random;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -342,6 +343,43 @@ class SickInstancesTest {
             traffic.instances.subList(0, 2).forEach(Sickness.ERRORS.begin);
 
             assertThat(lost(traffic.run(60))).isLessThanOrEqualTo(20);
+        });
+    }
+
+    @ParameterizedTest
+    @ValueSource(doubles = {0.1, 0.3, 1})
+    void anInstanceThatIsUnhealthyFromTheStartGetsItsShareIfTheOtherRejectsCalls(double rejected) {
+        withSeeds(2, traffic -> {
+            traffic.instance(0).report(SelfReport.UNHEALTHY, true);
+            traffic.instance(1).rejectionRate = rejected;
+
+            assertThat(reaching(0, traffic.callers(1, 50).run(200))).isGreaterThan(4_000);
+        });
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, 0", "0.2, 64"})
+    void anInstanceThatIsUnhealthyFromTheStartGetsFewCallsIfAllRejectAsMany(double rejected, int limit) {
+        withSeeds(2, traffic -> {
+            traffic.instance(0).report(SelfReport.UNHEALTHY, true);
+            traffic.instances.forEach(any -> any.rejectionRate = rejected);
+
+            assertThat(reaching(0, traffic.callers(1, 50).run(20))).isLessThanOrEqualTo(limit);
+        });
+    }
+
+    @ParameterizedTest
+    @CsvSource({"3, 64", "100, 5"})
+    void ordinaryRejectionsSendFewCallsToAnUnhealthyInstanceThatIsSlowOrHangs(int seconds, int limit) {
+        withSeeds(3, traffic -> {
+            Random requests = new Random(15_838);
+            traffic.kinds = any -> new Traffic.Kind(0.005, requests.nextInt(100) < 5 ? 404 : 200);
+            traffic.idempotent = false;
+            traffic.timeout = 30;
+            traffic.instance(0).report(SelfReport.UNHEALTHY, true);
+            traffic.instance(0).addedSeconds = seconds;
+
+            assertThat(reaching(0, traffic.callers(1, 200).run(260))).isLessThanOrEqualTo(limit);
         });
     }
 

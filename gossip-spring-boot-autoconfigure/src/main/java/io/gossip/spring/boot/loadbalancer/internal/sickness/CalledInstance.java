@@ -55,6 +55,7 @@ final class CalledInstance {
     private final Backoff rest;
     private final AtomicLong busyUntil;
     private volatile boolean retest;
+    private volatile boolean compared;
     private int slowCallsBeforeRest;
     private int quickCalls;
 
@@ -88,9 +89,19 @@ final class CalledInstance {
         return unhealthy || failures.isProven() || lateness.isProven();
     }
 
+    /**
+     * Allows a trial if the instance has had too few calls for a comparison, and those leave open that it accepts what the
+     * other one rejects. Calls count when they end, so there is no trial while an earlier one is overdue.
+     */
+    void compareWith(CalledInstance other) {
+        compared = unanswered == 0
+                && rejections.size() < Long.SIZE
+                && other.rejections.lately(-1) > rejections.lately(0) + Evidence.NEGLIGIBLE;
+    }
+
     /** An unhealthy instance needs no calls, because it says when it has recovered. */
     boolean rests(long now) {
-        return !retest && (unhealthy || !rest.isOver(now));
+        return !retest && !compared && (unhealthy || !rest.isOver(now));
     }
 
     /** Takes the one call that the instance may have. If that does not end, it counts as a rest. */
@@ -110,6 +121,7 @@ final class CalledInstance {
     /** Only the end of the last call that it has taken makes room for another one. */
     void ended(boolean failed, long began, long now) {
         unanswered = 0;
+        compared = false;
         retest = retest && !failed && (failures.isProven() || lateness.isProven());
         if (began - lastCall >= 0) {
             busyUntil.set(now);

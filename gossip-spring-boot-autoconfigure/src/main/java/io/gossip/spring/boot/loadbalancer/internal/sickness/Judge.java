@@ -130,6 +130,9 @@ public final class Judge<K> {
             if (target.remote) {
                 target.gets(source.lastKind());
             }
+            if (why == Trouble.UNHEALTHY) {
+                source.compareWith(target);
+            }
             double fails = why == Trouble.FAILING ? source.failures.results.rateAmongLast(5) : 0;
             accounts.moved(why, source, target, why == Trouble.ZONE && target.remote ? zone.loss() : fails, share, now);
         });
