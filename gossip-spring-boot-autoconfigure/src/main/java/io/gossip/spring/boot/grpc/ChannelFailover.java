@@ -41,6 +41,11 @@ final class ChannelFailover {
         losses.incrementAndGet();
     }
 
+    /** Whether the service had a usable instance at the last decision. */
+    boolean isSettled() {
+        return passed != null;
+    }
+
     /** May block for the tests. */
     boolean failsOver(List<ServiceInstance> own, Supplier<List<ServiceInstance>> fallback) {
         Passed now = new Passed(own.stream().filter(not(failover::isDoubtful)).toList(), losses.get());

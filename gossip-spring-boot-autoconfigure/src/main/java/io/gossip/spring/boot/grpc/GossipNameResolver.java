@@ -204,11 +204,12 @@ final class GossipNameResolver extends NameResolver {
         return rule.failsOver(own.instances, () -> other.obtain().resolved()) ? other.obtain() : null;
     }
 
-    /** Nothing announces that an instance accepts connections again, so a failover is checked at intervals. */
-    private void noteChoice(Failover failover, boolean ofFallback) {
+    /** Nothing announces that an instance accepts connections again, on either side, so the choice is checked at intervals. */
+    private void noteChoice(ChannelFailover rule, boolean ofFallback) {
+        Failover failover = rule.failover();
         failover.chose(ofFallback);
         instances.countCallsIn(ofFallback ? failover : null);
-        if (failover.isOngoing() && (recheck == null || !recheck.isPending())) {
+        if ((failover.isOngoing() || !rule.isSettled()) && (recheck == null || !recheck.isPending())) {
             recheck = channel.schedule(
                     this::ask, Failover.ENDS_AFTER.toNanos(), TimeUnit.NANOSECONDS, args.getScheduledExecutorService());
         }
@@ -221,7 +222,7 @@ final class GossipNameResolver extends NameResolver {
         }
         answered = question;
         if (fallback != null && !answer.instances.isEmpty()) {
-            noteChoice(fallback.failover(), ofFallback);
+            noteChoice(fallback, ofFallback);
         }
         if (answer.addresses.hasValue()) {
             instances.list(answer.addresses.getValue());

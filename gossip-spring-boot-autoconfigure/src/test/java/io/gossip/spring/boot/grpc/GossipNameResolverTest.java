@@ -3,13 +3,15 @@ package io.gossip.spring.boot.grpc;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.mockito.ArgumentMatchers.any;
-import static org.mockito.ArgumentMatchers.eq;
+import static org.mockito.ArgumentMatchers.anyLong;
 import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.when;
 
 import io.gossip.spring.boot.GossipProperties.Loadbalancer;
 import io.gossip.spring.boot.discovery.GossipServiceInstance;
 import io.gossip.spring.boot.internal.SelfReport;
+import io.gossip.spring.boot.loadbalancer.internal.ConnectionTests.Result;
+import io.gossip.spring.boot.loadbalancer.internal.Failover;
 import io.gossip.spring.boot.loadbalancer.internal.Zones;
 import io.grpc.Attributes;
 import io.grpc.ClientStreamTracer;
@@ -30,6 +32,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
@@ -53,6 +56,8 @@ class GossipNameResolverTest {
     private final Deque<Runnable> blocking = new ArrayDeque<>();
     private final List<StatusOr<List<EquivalentAddressGroup>>> answers = new ArrayList<>();
 
+    private ChannelFailover fallback;
+
     private long now;
     private final ChannelCalls calls = new ChannelCalls();
     private final Map<Integer, Status> results = new HashMap<>();
@@ -63,7 +68,7 @@ class GossipNameResolverTest {
     private final Deque<Runnable> timers = new ArrayDeque<>();
 
     private final GossipNameResolverProvider provider = new GossipNameResolverProvider(
-            Services::new, () -> settings, this::noZones, any -> null, probed::add, () -> now);
+            Services::new, () -> settings, this::noZones, any -> fallback, probed::add, () -> now);
 
     @Test
     void returnsOnlyInstancesWithAValidGrpcPort() {
@@ -284,13 +289,30 @@ class GossipNameResolverTest {
         assertThat(answers).hasSize(2);
     }
 
+    @Test
+    void failsOverFromAnUnhealthyInstanceOnceTheFallbackAcceptsConnections() {
+        Set<String> refusing = new HashSet<>(Set.of("10.1.0.1"));
+        fallback = new ChannelFailover(
+                new Failover("billing", "billing-west", settings, () -> now),
+                address -> CompletableFuture.completedFuture(
+                        refusing.contains(address.host()) ? Result.REFUSED : Result.ACCEPTED));
+        instances = List.of(reporting(1, "gossip-unhealthy"));
+        startWithResults();
+        assertThat(addresses()).containsExactly("10.0.0.1:9090");
+
+        refusing.clear();
+        pass(1_000);
+        runBlocking();
+
+        assertThat(addresses()).containsExactly("10.1.0.1:9090");
+    }
+
     private void startWithResults() {
         ScheduledExecutorService scheduler = mock();
-        when(scheduler.schedule(any(Runnable.class), eq(1L), eq(TimeUnit.SECONDS)))
-                .thenAnswer(call -> {
-                    timers.add(call.getArgument(0));
-                    return mock(ScheduledFuture.class);
-                });
+        when(scheduler.schedule(any(Runnable.class), anyLong(), any())).thenAnswer(call -> {
+            timers.add(call.getArgument(0));
+            return mock(ScheduledFuture.class);
+        });
         NameResolver.Args args = args().setArg(ChannelCalls.KEY, calls)
                 .setScheduledExecutorService(scheduler)
                 .build();
@@ -562,7 +584,9 @@ class GossipNameResolverTest {
             if (instances == null) {
                 throw new IllegalStateException("the registry is down");
             }
-            return instances;
+            return serviceId.equals("billing-west")
+                    ? List.of(instance("10.1.0.1", Map.of("gRPC_port", "9090")))
+                    : instances;
         }
 
         @Override

@@ -16,6 +16,7 @@ import io.gossip.spring.boot.internal.OverloadedZones.Overload;
 import io.gossip.spring.boot.internal.SelfReport;
 import io.gossip.spring.boot.loadbalancer.internal.Attempts;
 import io.gossip.spring.boot.loadbalancer.internal.BalancedServices;
+import io.gossip.spring.boot.loadbalancer.internal.Failovers;
 import io.gossip.spring.boot.loadbalancer.retry.GossipRetryAutoConfiguration;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
@@ -298,6 +299,16 @@ class RoutingTest {
                     .filteredOn(avoided -> avoided.reason().equals("failing"))
                     .extracting(AvoidedInstances.Avoided::service)
                     .containsExactly("order-service (fallback)");
+        });
+    }
+
+    @Test
+    void aServiceIsNotItsOwnFallbackIfTheNamesDifferOnlyInPunctuation() {
+        with("gossip.loadbalancer.fallbacks.order-service=orderservice", () -> {
+            Failovers failovers = context.getBean(Failovers.class);
+
+            assertThat(failovers.of("order-service").fallback()).isEqualTo("orderservice");
+            assertThat(failovers.of("orderservice")).isNull();
         });
     }
 

@@ -41,6 +41,7 @@ public final class Attempts {
     private final List<ServiceInstance> instances = new ArrayList<>(1);
     private Mono<Boolean> hasUntried = Mono.just(false);
     private boolean repeated;
+    private @Nullable Failover failover;
     private volatile @Nullable Open open;
 
     /** @param method the HTTP method of the call */
@@ -104,13 +105,24 @@ public final class Attempts {
     public void add(ServiceInstance instance, Mono<Boolean> hasUntried) {
         instances.add(instance);
         repeated = false;
+        failover = null;
         tried.add(InstanceAddress.of(instance));
         this.hasUntried = hasUntried;
     }
 
-    /** Adds further instances to those that are left for another attempt. */
-    public void orUntried(Mono<Boolean> hasOthers) {
+    /**
+     * Records that the last attempt was one at a service with a fallback.
+     *
+     * @param hasOthers finds out whether the side that was not chosen has an instance for another attempt
+     */
+    public void chosenBy(Failover failover, Mono<Boolean> hasOthers) {
+        this.failover = failover;
         hasUntried = hasUntried.filter(has -> has).switchIfEmpty(hasOthers);
+    }
+
+    /** The instance of the last attempt, unless that went to another service, as before a gateway forwards a call. */
+    public @Nullable ServiceInstance lastOf(Failover failover) {
+        return failover.equals(this.failover) ? last() : null;
     }
 
     /** Notes that the next attempt follows a refused connection, and is no retry of the application. */

@@ -9,12 +9,15 @@ import io.gossip.spring.boot.loadbalancer.internal.ConnectionTests.Result;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -22,8 +25,8 @@ import org.springframework.cloud.client.ServiceInstance;
 
 /**
  * The rule by which calls go to the fallback of a service, by HTTP or gRPC: they do so if the fallback has a better
- * {@link Standing}. To take calls from instances that may work, it must also {@linkplain #accepts accept a connection}. Errors and slow answers play no part, because a bad request would then travel to every region. Takes no
- * lock.
+ * {@link Standing}. To take calls from instances that may work, it must also {@linkplain #accepts accept a connection}.
+ * Errors and slow answers play no part, because a bad request would then travel to every region. Takes no lock.
  */
 public final class Failover {
 
@@ -44,7 +47,8 @@ public final class Failover {
     /** A refusing instance is tried again now and then. For the log, that must not end the failover. */
     public static final Duration ENDS_AFTER = Duration.ofSeconds(1);
 
-    private static final int MOST_TESTS = 4;
+    private static final int TESTS_AT_ONCE = 4;
+    private static final int MOST_TESTS = 16;
 
     private static final Logger log = LoggerFactory.getLogger("io.gossip.spring.boot.loadbalancer");
 
@@ -92,15 +96,33 @@ public final class Failover {
                 : Standing.DOUBTFUL;
     }
 
-    /** Tests a few usable instances at once, and finds out whether one accepts. Completes normally within half a second. */
+    /** Finds out whether one of the usable instances accepts a connection. Completes normally. */
     public CompletableFuture<Boolean> accepts(
             List<ServiceInstance> instances, Function<ServiceInstance, CompletableFuture<Result>> test) {
-        return instances.stream()
-                .filter(any -> !isDoubtful(any))
-                .limit(MOST_TESTS)
-                .map(any -> test.apply(any).thenApply(Result.ACCEPTED::equals))
-                .reduce((one, other) -> one.thenCombine(other, Boolean::logicalOr))
-                .orElse(CompletableFuture.completedFuture(false));
+        return anyAccepts(instances.stream().filter(any -> !isDoubtful(any)), test);
+    }
+
+    /** Tests a few instances at once, and another for each that refuses. Silence ends the search, because it takes half a second. */
+    public static CompletableFuture<Boolean> anyAccepts(
+            Stream<ServiceInstance> instances, Function<ServiceInstance, CompletableFuture<Result>> test) {
+        Queue<ServiceInstance> left =
+                new ConcurrentLinkedQueue<>(instances.limit(MOST_TESTS).toList());
+        CompletableFuture<Boolean> any = CompletableFuture.completedFuture(false);
+        for (int i = 0; i < TESTS_AT_ONCE; i++) {
+            any = any.thenCombine(testNext(left, test), Boolean::logicalOr);
+        }
+        return any;
+    }
+
+    private static CompletableFuture<Boolean> testNext(
+            Queue<ServiceInstance> left, Function<ServiceInstance, CompletableFuture<Result>> test) {
+        ServiceInstance next = left.poll();
+        return next == null
+                ? CompletableFuture.completedFuture(false)
+                : test.apply(next)
+                        .thenCompose(result -> result == Result.REFUSED
+                                ? testNext(left, test)
+                                : CompletableFuture.completedFuture(result == Result.ACCEPTED));
     }
 
     /** Whether an instance is no better than {@link Standing#DOUBTFUL}. */

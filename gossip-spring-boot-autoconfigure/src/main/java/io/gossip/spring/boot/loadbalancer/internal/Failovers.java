@@ -15,8 +15,10 @@ public final class Failovers extends PerService<Failover> {
 
     /** Takes the name of a service in the log, and returns null if the service has no fallback. */
     public @Nullable Failover of(String service) {
-        String fallback = ServiceSettings.find(service.replace(BalancedService.GRPC, ""), settings.fallbacks());
-        return fallback == null
+        String name = service.replace(BalancedService.GRPC, "");
+        String fallback = ServiceSettings.find(name, settings.fallbacks());
+        // A key ignores punctuation, so the one of "order-service" also matches its fallback "orderservice".
+        return fallback == null || fallback.equalsIgnoreCase(name)
                 ? null
                 : findOrCreate(service, () -> new Failover(service, fallback, settings, System::nanoTime));
     }

@@ -13,6 +13,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
@@ -37,6 +38,14 @@ final class FailoverLoadBalancer implements ReactorServiceInstanceLoadBalancer {
     private static final long TEST_AGAIN_AFTER = Duration.ofSeconds(1).toNanos();
     private static final long TEST_HOLDS_FOR = Duration.ofMinutes(1).toNanos();
 
+    /** How often calls test whether the service's own instances still refuse connections, and how long they wait for that. */
+    private static final long RETEST_AFTER = Duration.ofMillis(100).toNanos();
+
+    private static final Duration RETEST_WAIT = Duration.ofMillis(20);
+
+    /** How long a call that has an instance waits for those of the fallback, which another registry may have to supply. */
+    private static final Duration LOOKUP_WAIT = Duration.ofMillis(500);
+
     /** @param before the result of the test before, which counts until this one has ended; null if there is no recent one */
     private record Reach(
             long nanos,
@@ -51,6 +60,8 @@ final class FailoverLoadBalancer implements ReactorServiceInstanceLoadBalancer {
     private final LongSupplier nanoTime;
     private final AtomicBoolean prepared = new AtomicBoolean();
     private volatile @Nullable Reach reach;
+    private volatile long retestedAt;
+    private volatile long slowLookupAt;
 
     FailoverLoadBalancer(
             RankingLoadBalancer own,
@@ -64,6 +75,8 @@ final class FailoverLoadBalancer implements ReactorServiceInstanceLoadBalancer {
         this.failover = fallback.failover();
         this.connectivity = connectivity;
         this.nanoTime = nanoTime;
+        this.retestedAt = nanoTime.getAsLong() - RETEST_AFTER;
+        this.slowLookupAt = nanoTime.getAsLong() - TEST_HOLDS_FOR;
     }
 
     @Override
@@ -86,6 +99,10 @@ final class FailoverLoadBalancer implements ReactorServiceInstanceLoadBalancer {
             @Nullable Attempts attempts,
             Set<InstanceAddress> refusing) {
         return failsOver(offered, request, attempts, refusing)
+                .flatMap(away -> away
+                        ? hasRecovered(offered, attempts)
+                                .flatMap(has -> has ? failsOver(offered, request, attempts, refusing) : Mono.just(true))
+                        : Mono.just(false))
                 .flatMap(away -> (away ? other.offered(request) : Mono.just(offered))
                         .flatMap(list -> (away ? other : own).choose(list, request, attempts, further -> {
                             Set<InstanceAddress> all = new HashSet<>(refusing);
@@ -94,6 +111,23 @@ final class FailoverLoadBalancer implements ReactorServiceInstanceLoadBalancer {
                                     .filter(now -> !now.equals(away))
                                     .flatMap(now -> (away ? own : other).chooseTested(request, attempts));
                         })));
+    }
+
+    /**
+     * Tests the instances that are remembered as refusing. Without a fallback they would get the call, and so show at once that they are
+     * back.
+     */
+    private Mono<Boolean> hasRecovered(List<ServiceInstance> offered, @Nullable Attempts attempts) {
+        long now = nanoTime.getAsLong();
+        if (now - retestedAt < RETEST_AFTER) {
+            return Mono.just(false);
+        }
+        retestedAt = now;
+        CompletableFuture<Boolean> accepts =
+                Failover.anyAccepts(offered.stream().filter(connectivity::isRefusing), connectivity::test);
+        return accepts.isDone() || !RankingLoadBalancer.canWait(attempts)
+                ? Mono.just(accepts.getNow(false))
+                : Attempts.await(accepts.completeOnTimeout(false, RETEST_WAIT.toNanos(), TimeUnit.NANOSECONDS));
     }
 
     /** Tests the instances of the earlier attempts, because an application's own retry does not say why it has repeated one. */
@@ -135,19 +169,30 @@ final class FailoverLoadBalancer implements ReactorServiceInstanceLoadBalancer {
         return own.ranked(request, ranking).flatMap(allowed -> {
             Standing here = failover.standing(
                     Stream.of(offered, allowed, hidden).flatMap(List::stream).toList(), unreachable);
-            return here == Standing.USABLE
-                    ? Mono.just(false)
-                    : other.ranked(request, ranking).flatMap(there -> {
-                        boolean better = failover.standing(there, unreachable).isBetterThan(here);
-                        return better && here == Standing.DOUBTFUL ? isReachable(there, attempts) : Mono.just(better);
-                    });
+            Predicate<List<ServiceInstance>> better =
+                    there -> failover.standing(there, unreachable).isBetterThan(here);
+            return switch (here) {
+                case USABLE -> Mono.just(false);
+                case DOUBTFUL ->
+                    promptly(other.ranked(request, ranking))
+                            .flatMap(there -> better.test(there) ? isReachable(there, attempts) : Mono.just(false));
+                case UNREACHABLE -> other.ranked(request, ranking).map(better::test);
+            };
         });
     }
 
+    /** Finds no instance if the lookup is slow. For a minute after that, no call waits for one. */
+    private Mono<List<ServiceInstance>> promptly(Mono<List<ServiceInstance>> lookup) {
+        Mono<List<ServiceInstance>> none = Mono.just(List.of());
+        return nanoTime.getAsLong() - slowLookupAt < TEST_HOLDS_FOR
+                ? Mono.firstWithSignal(lookup, none)
+                : lookup.timeout(LOOKUP_WAIT, none.doOnNext(any -> slowLookupAt = nanoTime.getAsLong()));
+    }
+
     /** The instance of the attempt before this one, if any. */
-    private static @Nullable ServiceInstance previous(@Nullable Request request, @Nullable Attempts attempts) {
+    private @Nullable ServiceInstance previous(@Nullable Request request, @Nullable Attempts attempts) {
         if (attempts != null) {
-            return attempts.last();
+            return attempts.lastOf(failover);
         }
         return request != null && request.getContext() instanceof RetryableRequestContext retry
                 ? retry.getPreviousServiceInstance()
@@ -178,7 +223,7 @@ final class FailoverLoadBalancer implements ReactorServiceInstanceLoadBalancer {
             failover.countCall();
         }
         if (attempts != null) {
-            attempts.orUntried((away ? own : other).hasUntried(request, attempts));
+            attempts.chosenBy(failover, (away ? own : other).hasUntried(request, attempts));
         }
     }
 }

@@ -22,6 +22,7 @@ import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -35,6 +36,7 @@ import org.springframework.http.HttpHeaders;
 import org.springframework.http.HttpMethod;
 import org.springframework.util.LinkedMultiValueMap;
 import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
 
 /** The instances of the service have the ports from 1 on, and those of its fallback the ports from 11 on. */
 class FailoverLoadBalancerTest {
@@ -68,6 +70,7 @@ class FailoverLoadBalancerTest {
             SUSPECTED             | REFUSING  | 1
             UNHEALTHY             | SILENT    | 1
             SUSPECTED             | ''        | 1
+            UNHEALTHY             | REFUSING REFUSING REFUSING REFUSING WELL | 15
             """)
     void callsGoToTheFallbackOnlyIfItHasABetterInstance(String own, String fallback, String ports) {
         for (String method : List.of("GET", "POST")) {
@@ -125,8 +128,42 @@ class FailoverLoadBalancerTest {
                             "Calling inventory-west in place of inventory, which has no usable instance",
                             "Calling inventory again, and no longer inventory-west");
         }
-        assertThat(caller.failover.calls()).isBetween(100L, 160L);
+        assertThat(caller.failover.calls()).isEqualTo(100);
         assertThat(caller.call("GET")).isEqualTo(1);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"WELL", "UNHEALTHY"})
+    void callsReturnAsSoonAsAnInstanceAcceptsConnectionsAgain(String own) {
+        Caller caller = new Caller(states(own), states("UNHEALTHY"), true, true);
+        caller.hosts.accepting.remove(1);
+        assertThat(caller.call("GET")).isEqualTo(11);
+
+        caller.hosts.accepting.add(1);
+        caller.hosts.pass(Duration.ofMillis(100));
+
+        assertThat(caller.call("GET")).isEqualTo(1);
+    }
+
+    @Test
+    void aPostThatAGatewayHasSentToAnotherServiceBeforeCanFailOver() {
+        Caller caller = new Caller(states(""), states("WELL"), true, true);
+        Attempts attempts = new Attempts("POST");
+        attempts.add(FakeHosts.instance(99), Mono.just(false));
+
+        assertThat(caller.attempt("POST", attempts).getPort()).isEqualTo(11);
+    }
+
+    @Test
+    @Timeout(10)
+    void callsThatHaveAnInstanceDoNotWaitForARegistryThatHangs() {
+        Caller caller = new Caller(states("UNHEALTHY"), states("WELL"), true, true);
+        caller.registryOfFallback = Mono.never();
+
+        assertThat(Stream.generate(() -> caller.call("GET")).limit(100)).containsOnly(1);
+
+        caller.registryOfFallback = Mono.empty();
+        assertThat(caller.call("GET")).isEqualTo(11);
     }
 
     @Test
@@ -164,6 +201,35 @@ class FailoverLoadBalancerTest {
         }
     }
 
+    @Test
+    void anUnhealthyFallbackNeverGetsACallThatInstancesWhichComeAndGoWouldHaveAnswered() {
+        for (int seed = 0; seed < 200; seed++) {
+            SplittableRandom random = new SplittableRandom(seed);
+            List<State> own = random.ints(1 + random.nextInt(6), 0, 4)
+                    .mapToObj(List.of(State.WELL, State.WELL, State.SUSPECTED, State.UNHEALTHY)::get)
+                    .toList();
+            Caller with = new Caller(own, states("UNHEALTHY"), true, true);
+            Caller without = new Caller(own, states("UNHEALTHY"), false, true);
+            for (int step = 0; step < 50; step++) {
+                int port = 1 + random.nextInt(own.size());
+                boolean accepts = random.nextInt(4) == 0;
+                Duration pause = Duration.ofMillis(random.nextInt(100, 3_000));
+                for (FakeHosts hosts : List.of(with.hosts, without.hosts)) {
+                    hosts.accepting.remove(port);
+                    hosts.accepting.addAll(accepts ? List.of(port) : List.of());
+                    hosts.pass(pause);
+                }
+                String method = random.nextBoolean() ? "GET" : "POST";
+
+                int answered = with.call(method);
+
+                if (without.call(method) != FAILED) {
+                    assertThat(answered).as("seed %d, step %d", seed, step).isNotEqualTo(11);
+                }
+            }
+        }
+    }
+
     private static List<State> states(String names) {
         return Stream.of(names.split(" "))
                 .filter(name -> !name.isEmpty())
@@ -178,6 +244,10 @@ class FailoverLoadBalancerTest {
                 new Failover("inventory", "inventory-west", new Loadbalancer(true, true, true), hosts::nanoTime);
         final List<ServiceInstance> own;
         List<ServiceInstance> offered;
+
+        /** Completes when the instances of the fallback are known. */
+        Mono<Void> registryOfFallback = Mono.empty();
+
         private final Connectivity connectivity;
         private final ReactorServiceInstanceLoadBalancer balancer;
 
@@ -186,12 +256,14 @@ class FailoverLoadBalancerTest {
             own = instances("inventory", 1, ownStates);
             offered = own;
             List<ServiceInstance> far = instances("inventory-west", 11, fallbackStates);
-            RankingLoadBalancer here = balancer(hosts.service(connectivity, false, () -> own), () -> offered);
+            RankingLoadBalancer here =
+                    balancer(hosts.service(connectivity, false, () -> own), supplier(() -> Flux.just(offered)));
             BalancedService there = hosts.service(connectivity, false, () -> far);
-            Fallback fallback = new Fallback(failover, there, supplier(() -> far));
+            Fallback fallback =
+                    new Fallback(failover, there, supplier(() -> registryOfFallback.thenMany(Flux.just(far))));
             balancer = failsOver
                     ? new FailoverLoadBalancer(
-                            here, balancer(there, () -> far), fallback, connectivity, hosts::nanoTime)
+                            here, balancer(there, fallback.defaultSuppliers()), fallback, connectivity, hosts::nanoTime)
                     : here;
         }
 
@@ -226,8 +298,7 @@ class FailoverLoadBalancerTest {
                     .getServer();
         }
 
-        private RankingLoadBalancer balancer(BalancedService service, Supplier<List<ServiceInstance>> instances) {
-            ServiceInstanceListSupplier supplier = supplier(instances);
+        private RankingLoadBalancer balancer(BalancedService service, ServiceInstanceListSupplier supplier) {
             return new RankingLoadBalancer(
                     service, new AtomicInteger()::getAndIncrement, () -> supplier, new Hints(null), connectivity);
         }
@@ -255,7 +326,7 @@ class FailoverLoadBalancerTest {
                     "i" + port, service, "127.0.0.1", port, false, metadata, "node-" + port, state == State.SUSPECTED));
         }
 
-        private static ServiceInstanceListSupplier supplier(Supplier<List<ServiceInstance>> instances) {
+        private static ServiceInstanceListSupplier supplier(Supplier<Flux<List<ServiceInstance>>> instances) {
             return new ServiceInstanceListSupplier() {
                 @Override
                 public String getServiceId() {
@@ -264,7 +335,7 @@ class FailoverLoadBalancerTest {
 
                 @Override
                 public Flux<List<ServiceInstance>> get() {
-                    return Flux.just(instances.get());
+                    return instances.get();
                 }
             };
         }
