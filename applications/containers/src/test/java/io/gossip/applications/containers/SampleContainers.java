@@ -147,8 +147,14 @@ final class SampleContainers implements AutoCloseable {
         addresses.put(node, address(node, 20));
     }
 
+    /** The containers are removed after a test, and their logs with them. */
+    private void printLogs() {
+        containers.forEach((node, container) -> System.out.println("The log of " + node + ":\n" + container.getLogs()));
+    }
+
     @Override
     public void close() {
+        printLogs();
         containers.values().forEach(GenericContainer::stop);
         networks.values().stream().distinct().forEach(Network::close);
     }
