@@ -30,6 +30,7 @@ enum Way {
     CORRECTION_OF_ACCUSER(skip("Corrections.accused", "tell")),
     CORRECTION_OF_RETURNER(stub("Corrections.announced")),
     DIRECT_EVENTS(stub("Audience.isDirect")),
+    CATCH_UP(stub("CatchUp.add")),
     DIRECT_QUERIES(tooManyForDirectQueries()),
     RELAY_TREE(replace("RelayTree.parent", MethodCall.invoke(named("member")).withArgument(0))),
     DELTAS(emptyList("PageDeltas.encode", 3)),
@@ -37,6 +38,7 @@ enum Way {
 
     REGULAR_PROBE(stub("FailureDetector.probeNext")),
     HELPERS(emptyList("Helpers.choose", 3)),
+    TCP_PING(skip("Probe.timeIsOver", "answeredOverTcp")),
     SHARED_SCHEDULE(skip("FailureDetector.nextTurn", "sharesSchedule")),
     REFUSAL(skip("Probe.tcpPingEnded", "has")),
     SEARCH_FOR_HELPERS(weave("Inquiry.search", NoFurtherRound.class)),

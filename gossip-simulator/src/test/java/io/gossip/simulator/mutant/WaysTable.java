@@ -71,6 +71,7 @@ class WaysTable {
                             40,
                             AGREEMENT)),
             new Row(Way.DIRECT_EVENTS, 3, new Trial(SERF, 30, "send events n1 500", 0, 2, EVENTS)),
+            new Row(Way.CATCH_UP, 6, new Trial(SERF, 30, "loss 10%; send events n1 500", 0, 5, EVENTS)),
             new Row(Way.DIRECT_QUERIES, 6, new Trial(SERF, 50, "send queries n1 1", 0, 10, QUERY)),
             new Row(Way.RELAY_TREE, 2, new Trial(PODS, 30, "instances n1 200 1s", 5, 10, OWNER)),
             new Row(Way.DELTAS, 2, new Trial(PODS, 30, "instances n1 200 1s", 5, 10, STREAMS)),
@@ -80,6 +81,7 @@ class WaysTable {
                     Way.HELPERS,
                     4,
                     new Trial(SERF, 30, "loss 100% from n1 to n2; refuse from n1 to n2", 0, 60, WRONG_SUSPICIONS)),
+            new Row(Way.TCP_PING, 4, new Trial(SERF, 30, "partition n1 udp", 0, 60, WRONG_SUSPICIONS)),
             new Row(Way.SHARED_SCHEDULE, 120, new Trial(MEMBERLIST, 30, "kill 1 silent", 0, 10, AGREEMENT)),
             new Row(Way.REFUSAL, 10, new Trial(SERF, 30, "kill 1", 0, 5, AGREEMENT)),
             new Row(
