@@ -112,7 +112,10 @@ final class Load {
     void spread(@PathVariable int pods) throws InterruptedException {
         Map<String, Integer> connections = new HashMap<>();
         List<JdkClientHttpRequestFactory> pools = new ArrayList<>();
-        while (pools.size() < POOLS) {
+        for (int attempt = 0; pools.size() < POOLS; attempt++) {
+            if (attempt == 500) {
+                throw new IllegalStateException("The ClusterIP does not reach all " + pods + " pods: " + connections);
+            }
             JdkClientHttpRequestFactory pool = pool();
             String pod = throughClusterIp(List.of(pool))
                     .get()

@@ -28,6 +28,7 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledIfEnvironmentVariable;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -41,6 +42,7 @@ import org.junit.jupiter.params.provider.ValueSource;
         disabledReason = "needs applications/kubernetes/run")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@ExtendWith(StopAtFirstFailure.class)
 @Timeout(600)
 class KubernetesIT {
 
@@ -227,7 +229,8 @@ class KubernetesIT {
         // Killed, so that the old addresses are still listed when the names return.
         List<Long> pids = before.stream().map(Pod::pid).toList();
         pids.forEach(pid -> shell("kill -STOP " + pid));
-        shop.kubectl("delete pods -l app=set --grace-period=1");
+        // If kubectl 1.34 waits, it may take a new pod for the deleted one of the same name, and wait for a week.
+        shop.kubectl("delete pods -l app=set --grace-period=1 --wait=false");
         assertAnswersWhenReady("a `StatefulSet` is killed as a whole; from when the pods are ready", "set", 3);
         assertThat(pods).extracting(Pod::name).containsExactly("set-0", "set-1", "set-2");
         assertThat(pods).doesNotContainAnyElementsOf(before);

@@ -13,6 +13,7 @@ import java.util.Base64;
 import java.util.List;
 import java.util.function.UnaryOperator;
 import org.awaitility.core.ConditionFactory;
+import org.springframework.http.client.JdkClientHttpRequestFactory;
 import org.springframework.web.client.RestClient;
 
 /** A namespace of the cluster that {@code with-kubernetes} has started. */
@@ -20,7 +21,10 @@ record Namespace(String name) implements AutoCloseable {
 
     static final Path MANIFESTS = Path.of("../../deploy/kubernetes");
 
-    private static final RestClient http = RestClient.create();
+    /** For one request or command. */
+    private static final Duration TIMEOUT = Duration.ofSeconds(90);
+
+    private static final RestClient http = httpClient();
 
     /** A pod that has an address and is not being deleted. */
     record Pod(Namespace namespace, String name, String ip) {
@@ -126,9 +130,16 @@ record Namespace(String name) implements AutoCloseable {
         return await().atMost(Duration.ofMinutes(3)).pollDelay(Duration.ZERO).pollInterval(Duration.ofSeconds(1));
     }
 
+    private static RestClient httpClient() {
+        var requests = new JdkClientHttpRequestFactory();
+        requests.setReadTimeout(TIMEOUT);
+        return RestClient.builder().requestFactory(requests).build();
+    }
+
+    /** The command has a timeout of its own, because that of JUnit cannot interrupt a thread that reads from a process. */
     static String shell(String command) {
         try {
-            Process process = new ProcessBuilder("sh", "-c", command)
+            Process process = new ProcessBuilder("timeout", "--verbose", TIMEOUT.toSeconds() + "s", "sh", "-c", command)
                     .redirectErrorStream(true)
                     .start();
             String output = new String(process.getInputStream().readAllBytes(), UTF_8).strip();
