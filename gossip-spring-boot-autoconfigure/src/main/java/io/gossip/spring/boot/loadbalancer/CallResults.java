@@ -122,7 +122,7 @@ final class CallResults implements LoadBalancerLifecycle<Object, Object, Service
      */
     private static Outcome outcomeOf(@Nullable Throwable thrown) {
         if (CallFailure.of(thrown) == CallFailure.REFUSED || CallFailure.lacksAToken(thrown)) {
-            return Outcome.REJECTED;
+            return Outcome.UNSENT;
         }
         int status = status(thrown);
         return status >= 400 ? Outcome.ofHttpStatus(status) : Outcome.FAILED;

@@ -4,9 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import io.gossip.spring.boot.discovery.GossipServiceInstance;
+import io.gossip.spring.boot.internal.SelfReport;
 import io.gossip.spring.boot.loadbalancer.internal.BalancedService;
 import io.gossip.spring.boot.loadbalancer.internal.Connectivity;
 import io.gossip.spring.boot.loadbalancer.internal.FakeHosts;
+import io.gossip.spring.boot.loadbalancer.internal.InstanceAddress;
+import io.gossip.spring.boot.loadbalancer.internal.sickness.Trouble;
 import io.netty.channel.ConnectTimeoutException;
 import java.io.EOFException;
 import java.io.IOException;
@@ -47,7 +50,7 @@ class CallResultsTest {
             new io.gossip.discovery.ServiceInstance("id", "billing", "10.0.0.1", 8080, false, Map.of(), "node-1"));
     private final FakeHosts hosts = new FakeHosts();
     private final Connectivity connectivity = hosts.connectivity(true);
-    private final List<ServiceInstance> members = List.of(member, FakeHosts.instance(2));
+    private final List<ServiceInstance> members = new ArrayList<>(List.of(member, FakeHosts.instance(2)));
     private final BalancedService service = hosts.service(connectivity, false, () -> members);
     private final CallResults calls = new CallResults(service, null, connectivity, probed::add);
 
@@ -82,6 +85,20 @@ class CallResultsTest {
 
         assertThat(connectivity.isRefusing(member)).isEqualTo(avoided);
         assertThat(probed).isEqualTo(isProbed ? List.of("node-1") : List.of());
+    }
+
+    @Test
+    void refusedConnectionsAreNoReasonToTryAnUnhealthyInstance() {
+        members.set(1, FakeHosts.instance(2, Map.of(SelfReport.UNHEALTHY, "true")));
+        InstanceAddress well = InstanceAddress.of(member);
+        InstanceAddress unhealthy = InstanceAddress.of(members.get(1));
+        for (int i = 0; i < 5; i++) {
+            call(member, new ConnectException());
+        }
+
+        service.judge().moved(Trouble.UNHEALTHY, unhealthy, well, 1);
+
+        assertThat(service.judge().objection(unhealthy, true)).isEqualTo(Trouble.UNHEALTHY);
     }
 
     @Test

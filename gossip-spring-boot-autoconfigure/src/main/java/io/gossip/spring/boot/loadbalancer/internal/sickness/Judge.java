@@ -195,8 +195,9 @@ public final class Judge<K> {
         Outcome outcome = reported != Outcome.ABANDONED
                 ? reported
                 : usual.delayOf(instance, duration) > 0 ? Outcome.FAILED : Outcome.SHED;
+        boolean sent = outcome != Outcome.UNSENT;
         // Instances may fail together, and avoiding the first must not be blamed for the failures of the others.
-        if (!instance.avoided && outcome != Outcome.REJECTED && !instance.failures.isGrowing()) {
+        if (!instance.avoided && sent && outcome != Outcome.REJECTED && !instance.failures.isGrowing()) {
             book(call, outcome, now);
         }
         if (outcome.mayComeFromLoad() && (instance.isSick() || instance.failures.isGrowing())) {
@@ -206,7 +207,9 @@ public final class Judge<K> {
             zone.ended(outcome.mayComeFromLoad(), call.late(), now);
         }
         Trouble before = troubleOf(instance);
-        instance.rejections.add(outcome == Outcome.REJECTED);
+        if (sent) {
+            instance.rejections.add(outcome == Outcome.REJECTED);
+        }
         if (outcome == Outcome.FAILED) {
             peers.failed(instance, now);
         } else {
