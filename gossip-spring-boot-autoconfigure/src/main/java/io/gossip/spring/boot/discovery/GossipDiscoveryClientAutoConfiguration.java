@@ -53,7 +53,8 @@ public final class GossipDiscoveryClientAutoConfiguration {
                                 members.getObject(),
                                 serf.getObject()::members,
                                 ((CompositeDiscoveryClient) bean).getDiscoveryClients(),
-                                !SpringTests.isTest(beans))
+                                !SpringTests.isTest(beans),
+                                Registries.failoversOf(beans))
                         : bean;
             }
         };

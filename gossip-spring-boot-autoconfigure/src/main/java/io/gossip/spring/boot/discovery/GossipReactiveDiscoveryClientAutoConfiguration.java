@@ -56,7 +56,8 @@ public final class GossipReactiveDiscoveryClientAutoConfiguration {
                                 members.getObject(),
                                 serf.getObject()::members,
                                 ((ReactiveCompositeDiscoveryClient) bean).getDiscoveryClients(),
-                                !SpringTests.isTest(beans))
+                                !SpringTests.isTest(beans),
+                                Registries.failoversOf(beans))
                         : bean;
             }
         };

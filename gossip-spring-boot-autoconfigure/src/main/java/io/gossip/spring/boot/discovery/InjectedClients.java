@@ -3,10 +3,14 @@ package io.gossip.spring.boot.discovery;
 import io.gossip.serf.Serf;
 import io.gossip.spring.boot.internal.SpringTests;
 import java.util.List;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.springframework.cloud.client.discovery.DiscoveryClient;
 import org.springframework.cloud.client.discovery.ReactiveDiscoveryClient;
+import org.springframework.cloud.client.discovery.composite.CompositeDiscoveryClient;
+import org.springframework.cloud.client.discovery.composite.reactive.ReactiveCompositeDiscoveryClient;
 import org.springframework.context.ApplicationContext;
+import org.springframework.util.ClassUtils;
 
 /** Leads balanced calls to the discovery client that the application injects, or to the mock or spy in its place. */
 final class InjectedClients {
@@ -16,17 +20,47 @@ final class InjectedClients {
     static Registries registries(ApplicationContext context) {
         CatalogView members = context.getBean(CatalogView.class);
         Serf serf = context.getBean(Serf.class);
-        DiscoveryClient replaced = SpringTests.isTest(context) ? replaced(context) : null;
+        Predicate<String> failsOver = Registries.failoversOf(context);
+        boolean isTest = SpringTests.isTest(context);
+        DiscoveryClient replaced = isTest ? replaced(context) : null;
         if (replaced != null) {
-            return new Registries(members, serf::members, List.of(OtherRegistry.ofTest(replaced)));
+            return new Registries(members, serf::members, List.of(OtherRegistry.ofTest(replaced)), failsOver);
         }
-        return context.getEnvironment().getProperty("spring.cloud.discovery.blocking.enabled", Boolean.class, true)
-                ? UnionDiscoveryClient.registries(
-                        context.getBeanProvider(DiscoveryClient.class).getIfAvailable(), members, serf::members)
-                : UnionReactiveDiscoveryClient.registries(
-                        context.getBeanProvider(ReactiveDiscoveryClient.class).getIfAvailable(),
-                        members,
-                        serf::members);
+        if (!context.getEnvironment().getProperty("spring.cloud.discovery.blocking.enabled", Boolean.class, true)) {
+            ReactiveDiscoveryClient reactive =
+                    context.getBeanProvider(ReactiveDiscoveryClient.class).getIfAvailable();
+            return UnionReactiveDiscoveryClient.registries(reactive, members, serf::members, failsOver);
+        }
+        DiscoveryClient blocking =
+                context.getBeanProvider(DiscoveryClient.class).getIfAvailable();
+        return UnionDiscoveryClient.registries(blocking, members, serf::members, failsOver)
+                .with(UnionReactiveDiscoveryClient.others(reactiveOnly(context), !isTest), serf::members);
+    }
+
+    /**
+     * The reactive clients that have no blocking twin, which Spring Cloud LoadBalancer would use without the starter. Twins are named
+     * like {@code ConsulDiscoveryClient} and {@code ConsulReactiveDiscoveryClient}. A registry with other names is just asked twice.
+     */
+    private static List<ReactiveDiscoveryClient> reactiveOnly(ApplicationContext context) {
+        if (!(context.getBeanProvider(ReactiveDiscoveryClient.class).getIfUnique()
+                instanceof ReactiveCompositeDiscoveryClient reactive)) {
+            return List.of();
+        }
+        List<DiscoveryClient> blocking =
+                context.getBeanProvider(DiscoveryClient.class).getIfUnique()
+                                instanceof CompositeDiscoveryClient composite
+                        ? composite.getDiscoveryClients()
+                        : List.of();
+        return reactive.getDiscoveryClients().stream()
+                .filter(client -> blocking.stream().noneMatch(twin -> areTwins(client, twin)))
+                .toList();
+    }
+
+    private static boolean areTwins(ReactiveDiscoveryClient reactive, DiscoveryClient blocking) {
+        String name = ClassUtils.getUserClass(reactive).getSimpleName();
+        return name.contains("Reactive")
+                && name.replace("Reactive", "")
+                        .equals(ClassUtils.getUserClass(blocking).getSimpleName());
     }
 
     /** The client that a test has replaced. If it has replaced both, the reactive one, which Spring Cloud prefers. */

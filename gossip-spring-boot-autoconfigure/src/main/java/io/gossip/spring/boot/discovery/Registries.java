@@ -2,7 +2,9 @@ package io.gossip.spring.boot.discovery;
 
 import io.gossip.internal.Internal;
 import io.gossip.serf.Member;
+import io.gossip.spring.boot.GossipProperties;
 import io.gossip.spring.boot.discovery.OtherRegistry.Listed;
+import io.gossip.spring.boot.internal.ServiceSettings;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -11,8 +13,11 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.BeanFactory;
 import org.springframework.cloud.client.ServiceInstance;
 import org.springframework.cloud.client.discovery.DiscoveryClient;
 import org.springframework.context.ApplicationContext;
@@ -64,19 +69,43 @@ public final class Registries {
     }
 
     private final CatalogView members;
+    private final Predicate<String> failsOver;
     private final WithdrawnEndpoints withdrawn;
     private final List<OtherRegistry> before;
     private final List<OtherRegistry> beside;
     private final List<OtherRegistry> after;
     private final Map<String, Union> unions = new ConcurrentHashMap<>();
 
-    Registries(CatalogView members, Supplier<List<Member>> everyMember, List<OtherRegistry> others) {
+    /** @param failsOver matches the services that have a fallback or are one */
+    Registries(
+            CatalogView members,
+            Supplier<List<Member>> everyMember,
+            List<OtherRegistry> others,
+            Predicate<String> failsOver) {
+        this.failsOver = failsOver;
         this.members = members;
         this.withdrawn = new WithdrawnEndpoints(everyMember, System::nanoTime);
         int own = DiscoveryClient.DEFAULT_ORDER;
         this.before = others.stream().filter(other -> other.order() < own).toList();
         this.beside = others.stream().filter(other -> other.order() == own).toList();
         this.after = others.stream().filter(other -> other.order() > own).toList();
+    }
+
+    /** Matches the services that the application's properties name as having a fallback, or as being one. */
+    static Predicate<String> failoversOf(BeanFactory beans) {
+        GossipProperties properties =
+                beans.getBeanProvider(GossipProperties.class).getIfAvailable();
+        Map<String, String> fallbacks =
+                properties == null ? Map.of() : properties.loadbalancer().fallbacks();
+        return service -> fallbacks.values().stream().anyMatch(service::equalsIgnoreCase)
+                || ServiceSettings.find(service, fallbacks) != null;
+    }
+
+    /** These registries and further ones. */
+    Registries with(List<OtherRegistry> further, Supplier<List<Member>> everyMember) {
+        List<OtherRegistry> all =
+                Stream.of(before, beside, after, further).flatMap(List::stream).toList();
+        return further.isEmpty() ? this : new Registries(members, everyMember, all, failsOver);
     }
 
     /**
@@ -125,9 +154,19 @@ public final class Registries {
         }
         if (found != null && found.isEmpty()) {
             unions.remove(service);
-            List.of(before, beside, after).forEach(others -> others.forEach(other -> other.forget(service)));
+            forget(service);
         }
         return found;
+    }
+
+    /**
+     * The next look-up of a service without instances asks the other registries again, since its call would fail otherwise. That does
+     * not apply to either side of a failover, where calls go on for a long time, and must not wait for a registry each time.
+     */
+    private void forget(String service) {
+        if (!failsOver.test(service)) {
+            List.of(before, beside, after).forEach(others -> others.forEach(other -> other.forget(service)));
+        }
     }
 
     /** Reads the cluster again even if the join has ended, because it may have ended during this look-up. */

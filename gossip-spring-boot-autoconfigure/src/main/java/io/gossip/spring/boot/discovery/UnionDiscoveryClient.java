@@ -4,6 +4,7 @@ import io.gossip.internal.Internal;
 import io.gossip.serf.Member;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.springframework.cloud.client.ServiceInstance;
@@ -26,7 +27,11 @@ public class UnionDiscoveryClient extends CompositeDiscoveryClient {
     private final Object original = this;
 
     UnionDiscoveryClient(
-            CatalogView members, Supplier<List<Member>> everyMember, List<DiscoveryClient> clients, boolean cached) {
+            CatalogView members,
+            Supplier<List<Member>> everyMember,
+            List<DiscoveryClient> clients,
+            boolean cached,
+            Predicate<String> failsOver) {
         super(clients);
         this.registries = new Registries(
                 members,
@@ -34,7 +39,8 @@ public class UnionDiscoveryClient extends CompositeDiscoveryClient {
                 clients.stream()
                         .filter(client -> !(client instanceof GossipDiscoveryClient))
                         .map(client -> new OtherRegistry(client, client instanceof SimpleDiscoveryClient, cached))
-                        .toList());
+                        .toList(),
+                failsOver);
     }
 
     /** Whether the client is of this class, and neither a spy nor a proxy, which must see the calls. */
@@ -53,11 +59,22 @@ public class UnionDiscoveryClient extends CompositeDiscoveryClient {
      */
     public static Registries registries(
             @Nullable DiscoveryClient client, CatalogView members, Supplier<List<Member>> everyMember) {
+        return registries(client, members, everyMember, any -> false);
+    }
+
+    static Registries registries(
+            @Nullable DiscoveryClient client,
+            CatalogView members,
+            Supplier<List<Member>> everyMember,
+            Predicate<String> failsOver) {
         if (client instanceof UnionDiscoveryClient union && isPlain(union)) {
             return union.registries;
         }
         return new Registries(
-                members, everyMember, client == null ? List.of() : List.of(new OtherRegistry(client, false, true)));
+                members,
+                everyMember,
+                client == null ? List.of() : List.of(new OtherRegistry(client, false, true)),
+                failsOver);
     }
 
     /** Returns a new list, because applications may sort or shuffle it, as other registries' clients allow. */

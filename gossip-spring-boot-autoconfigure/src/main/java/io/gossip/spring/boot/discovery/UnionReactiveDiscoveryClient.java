@@ -3,6 +3,7 @@ package io.gossip.spring.boot.discovery;
 import io.gossip.internal.Internal;
 import io.gossip.serf.Member;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.springframework.cloud.client.ServiceInstance;
@@ -32,16 +33,19 @@ public class UnionReactiveDiscoveryClient extends ReactiveCompositeDiscoveryClie
             CatalogView members,
             Supplier<List<Member>> everyMember,
             List<ReactiveDiscoveryClient> clients,
-            boolean cached) {
+            boolean cached,
+            Predicate<String> failsOver) {
         super(clients);
-        this.registries = new Registries(
-                members,
-                everyMember,
-                clients.stream()
-                        .filter(client -> !(client instanceof GossipReactiveDiscoveryClient))
-                        .map(client -> new OtherRegistry(
-                                new Blocking(client), client instanceof SimpleReactiveDiscoveryClient, cached))
-                        .toList());
+        this.registries = new Registries(members, everyMember, others(clients, cached), failsOver);
+    }
+
+    /** The registries of these clients, except the cluster. */
+    static List<OtherRegistry> others(List<ReactiveDiscoveryClient> clients, boolean cached) {
+        return clients.stream()
+                .filter(client -> !(client instanceof GossipReactiveDiscoveryClient))
+                .map(client -> new OtherRegistry(
+                        new Blocking(client), client instanceof SimpleReactiveDiscoveryClient, cached))
+                .toList();
     }
 
     /** Whether the client is of this class, and neither a spy nor a proxy, which must see the calls. */
@@ -61,9 +65,18 @@ public class UnionReactiveDiscoveryClient extends ReactiveCompositeDiscoveryClie
      */
     public static Registries registries(
             @Nullable ReactiveDiscoveryClient client, CatalogView members, Supplier<List<Member>> everyMember) {
+        return registries(client, members, everyMember, any -> false);
+    }
+
+    static Registries registries(
+            @Nullable ReactiveDiscoveryClient client,
+            CatalogView members,
+            Supplier<List<Member>> everyMember,
+            Predicate<String> failsOver) {
         return client instanceof UnionReactiveDiscoveryClient union && isPlain(union)
                 ? union.registries
-                : UnionDiscoveryClient.registries(client == null ? null : new Blocking(client), members, everyMember);
+                : UnionDiscoveryClient.registries(
+                        client == null ? null : new Blocking(client), members, everyMember, failsOver);
     }
 
     @Override

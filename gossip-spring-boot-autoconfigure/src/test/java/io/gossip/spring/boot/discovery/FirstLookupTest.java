@@ -32,9 +32,10 @@ class FirstLookupTest {
     private volatile List<Member> members = List.of();
     private final CatalogView view = new CatalogView(new ServiceCatalog(() -> members), () -> join);
 
-    private final DiscoveryClient union = new UnionDiscoveryClient(view, () -> members, new ArrayList<>(), true);
+    private final DiscoveryClient union =
+            new UnionDiscoveryClient(view, () -> members, new ArrayList<>(), true, any -> false);
     private final ReactiveDiscoveryClient reactiveUnion =
-            new UnionReactiveDiscoveryClient(view, () -> members, new ArrayList<>(), true);
+            new UnionReactiveDiscoveryClient(view, () -> members, new ArrayList<>(), true, any -> false);
 
     @Test
     void blockingClientsWaitForTheJoin() {
@@ -83,7 +84,7 @@ class FirstLookupTest {
         instance.setUri(URI.create("http://127.0.0.1:8080"));
         fixed.setInstances(Map.of("billing", List.of(instance)));
         DiscoveryClient both = new UnionDiscoveryClient(
-                view, () -> members, new ArrayList<>(List.of(new SimpleDiscoveryClient(fixed))), true);
+                view, () -> members, new ArrayList<>(List.of(new SimpleDiscoveryClient(fixed))), true, any -> false);
 
         assertThat(onANewThread(() -> both.getInstances("billing")))
                 .succeedsWithin(Duration.ofSeconds(10))

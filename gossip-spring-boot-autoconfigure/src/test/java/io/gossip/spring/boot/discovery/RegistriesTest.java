@@ -23,6 +23,7 @@ class RegistriesTest {
     private List<Member> members =
             List.of(Members.alive("a", Map.of("service", "billing", "port", "80", "zone", "new")));
     private long now;
+    private boolean failsOver;
 
     @Test
     void mergesRegistriesOfTheSameOrder() {
@@ -117,6 +118,21 @@ class RegistriesTest {
     }
 
     @Test
+    void callsInAFailoverDoNotWaitForARegistryThatHasNoInstance() {
+        members = List.of();
+        failsOver = true;
+        Fake other = new Fake(0);
+        Registries registries = with(other);
+        assertThat(uris(registries)).isEmpty();
+
+        other.addresses = List.of("10.0.0.2:80");
+        assertThat(registries.instancesNow("billing")).isEmpty();
+
+        now += BackgroundAnswer.REFRESHED_AFTER.toNanos();
+        assertThat(uris(registries)).hasSize(1);
+    }
+
+    @Test
     void ignoresCaseWhenListingServices() {
         assertThat(with(new Fake(0)).services()).containsExactly("billing", "legacy");
     }
@@ -131,7 +147,8 @@ class RegistriesTest {
                 () -> members,
                 Arrays.stream(others)
                         .map(other -> new OtherRegistry(other, other::getOrder, false, true, executor, () -> now))
-                        .toList());
+                        .toList(),
+                service -> failsOver);
     }
 
     private static List<String> uris(Registries registries) {

@@ -27,8 +27,10 @@ import io.gossip.spring.boot.loadbalancer.internal.FakeHosts;
 import io.gossip.spring.boot.loadbalancer.retry.GossipRetryAutoConfiguration;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.net.ConnectException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -39,10 +41,15 @@ import org.springframework.boot.test.util.TestPropertyValues;
 import org.springframework.cloud.client.DefaultServiceInstance;
 import org.springframework.cloud.client.ServiceInstance;
 import org.springframework.cloud.client.discovery.DiscoveryClient;
+import org.springframework.cloud.client.discovery.ReactiveDiscoveryClient;
 import org.springframework.cloud.client.discovery.composite.CompositeDiscoveryClientAutoConfiguration;
 import org.springframework.cloud.client.discovery.composite.reactive.ReactiveCompositeDiscoveryClientAutoConfiguration;
+import org.springframework.cloud.client.discovery.simple.SimpleDiscoveryClient;
 import org.springframework.cloud.client.discovery.simple.SimpleDiscoveryClientAutoConfiguration;
+import org.springframework.cloud.client.discovery.simple.SimpleDiscoveryProperties;
+import org.springframework.cloud.client.discovery.simple.reactive.SimpleReactiveDiscoveryClient;
 import org.springframework.cloud.client.discovery.simple.reactive.SimpleReactiveDiscoveryClientAutoConfiguration;
+import org.springframework.cloud.client.discovery.simple.reactive.SimpleReactiveDiscoveryProperties;
 import org.springframework.cloud.client.loadbalancer.CompletionContext;
 import org.springframework.cloud.client.loadbalancer.DefaultRequest;
 import org.springframework.cloud.client.loadbalancer.DefaultRequestContext;
@@ -66,6 +73,7 @@ import org.springframework.cloud.loadbalancer.support.LoadBalancerClientFactory;
 import org.springframework.cloud.loadbalancer.support.ServiceInstanceListSuppliers;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
+import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
 class GossipLoadBalancerAutoConfigurationTest {
@@ -244,6 +252,36 @@ class GossipLoadBalancerAutoConfigurationTest {
                         "spring.cloud.discovery.client.simple.instances.legacy[0].uri=http://legacy:80")
                 .run(context -> assertThat(chooseReactively(context, "legacy").getHost())
                         .isEqualTo("legacy"));
+    }
+
+    @Test
+    void usesARegistryThatHasJustAReactiveClientAndAsksNoRegistryTwice() {
+        ConsulReactiveDiscoveryClient twin = new ConsulReactiveDiscoveryClient(new ArrayList<>());
+        runner.withConfiguration(AutoConfigurations.of(ReactiveCompositeDiscoveryClientAutoConfiguration.class))
+                .withBean(ConsulDiscoveryClient.class)
+                .withBean(ConsulReactiveDiscoveryClient.class, () -> twin)
+                .withBean(OwnReactiveClient.class)
+                .run(context -> {
+                    assertThat(port(chooseReactively(context, "legacy"))).isEqualTo(81);
+                    assertThat(twin.asked).isEmpty();
+                });
+    }
+
+    @Test
+    void callsInAFailoverDoNotAskAnotherRegistryEachTime() {
+        List<String> asked = new CopyOnWriteArrayList<>();
+        runner.withConfiguration(AutoConfigurations.of(
+                        GossipRetryAutoConfiguration.class, ReactiveCompositeDiscoveryClientAutoConfiguration.class))
+                .withBean(ReactiveDiscoveryClient.class, () -> new ConsulReactiveDiscoveryClient(asked))
+                .withPropertyValues("gossip.loadbalancer.fallbacks.invoices=billing")
+                .run(context -> {
+                    offer(context, 8080);
+                    await().until(() -> port(choose(context)) == 8080);
+                    for (int i = 0; i < 20; i++) {
+                        assertThat(port(chooseReactively(context, "invoices"))).isEqualTo(8080);
+                    }
+                    assertThat(asked).filteredOn("invoices"::equals).hasSizeBetween(1, 5);
+                });
     }
 
     @Test
@@ -443,6 +481,42 @@ class GossipLoadBalancerAutoConfigurationTest {
 
     private static final ServiceInstanceListSupplier OWN = ServiceInstanceListSuppliers.from(
             "billing", new DefaultServiceInstance("own", "billing", "10.0.0.9", 1, false));
+
+    static class ConsulDiscoveryClient extends SimpleDiscoveryClient {
+        ConsulDiscoveryClient() {
+            super(new SimpleDiscoveryProperties());
+        }
+    }
+
+    /** Has no instances, and notes each question. */
+    record ConsulReactiveDiscoveryClient(List<String> asked) implements ReactiveDiscoveryClient {
+        @Override
+        public String description() {
+            return "Consul";
+        }
+
+        @Override
+        public Flux<ServiceInstance> getInstances(String service) {
+            asked.add(service);
+            return Flux.empty();
+        }
+
+        @Override
+        public Flux<String> getServices() {
+            return Flux.empty();
+        }
+    }
+
+    static class OwnReactiveClient extends SimpleReactiveDiscoveryClient {
+        OwnReactiveClient() {
+            super(new SimpleReactiveDiscoveryProperties());
+        }
+
+        @Override
+        public Flux<ServiceInstance> getInstances(String service) {
+            return Flux.just(FakeHosts.instance(81));
+        }
+    }
 
     static class OwnSupplier {
         @Bean
