@@ -90,7 +90,9 @@ public final class Connectivity {
             if (result == Result.ACCEPTED) {
                 refused.remove(instance);
             }
-            if (result != Result.REFUSED) {
+            if (result == Result.REFUSED) {
+                callFailed(instance);
+            } else {
                 remember(InstanceAddress.of(instance), result == Result.ACCEPTED);
             }
             return result;

@@ -107,10 +107,12 @@ public final class Failover {
             Stream<ServiceInstance> instances, Function<ServiceInstance, CompletableFuture<Result>> test) {
         Queue<ServiceInstance> left =
                 new ConcurrentLinkedQueue<>(instances.limit(MOST_TESTS).toList());
-        CompletableFuture<Boolean> any = CompletableFuture.completedFuture(false);
-        for (int i = 0; i < TESTS_AT_ONCE; i++) {
-            any = any.thenCombine(testNext(left, test), Boolean::logicalOr);
-        }
+        CompletableFuture<Boolean> any = new CompletableFuture<>();
+        CompletableFuture<?>[] searches = Stream.generate(() -> testNext(left, test))
+                .limit(TESTS_AT_ONCE)
+                .map(search -> search.thenApply(accepts -> accepts && any.complete(true)))
+                .toArray(CompletableFuture<?>[]::new);
+        var unused = CompletableFuture.allOf(searches).thenRun(() -> any.complete(false));
         return any;
     }
 

@@ -49,6 +49,16 @@ class ConnectivityTest {
     }
 
     @Test
+    void aRefusedTestCancelsEarlierAnswers() {
+        hosts.running.add("node-1");
+        connectivity.answered(one);
+
+        connectivity.test(one);
+
+        assertThat(connectivity.needsTest(one)).isTrue();
+    }
+
+    @Test
     void aTestWithoutAResultIsNotRepeatedUntilACallFails() {
         hosts.silent.add(1);
         connectivity.test(one);

@@ -13,11 +13,10 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.cloud.client.ServiceInstance;
@@ -38,13 +37,16 @@ final class FailoverLoadBalancer implements ReactorServiceInstanceLoadBalancer {
     private static final long TEST_AGAIN_AFTER = Duration.ofSeconds(1).toNanos();
     private static final long TEST_HOLDS_FOR = Duration.ofMinutes(1).toNanos();
 
-    /** How often calls test whether the service's own instances still refuse connections, and how long they wait for that. */
-    private static final long RETEST_AFTER = Duration.ofMillis(100).toNanos();
+    /** How long a call waits to learn that the service is back, before it goes to the fallback. */
+    private static final Duration RETURN_WAIT = Duration.ofMillis(20);
 
-    private static final Duration RETEST_WAIT = Duration.ofMillis(20);
+    /** How long a call waits to learn that the fallback is back, if it would fail otherwise. */
+    private static final Duration RESCUE_WAIT = Duration.ofMillis(500);
 
     /** How long a call that has an instance waits for those of the fallback, which another registry may have to supply. */
     private static final Duration LOOKUP_WAIT = Duration.ofMillis(500);
+
+    private static final long SLOW_LOOKUP_HOLDS_FOR = Duration.ofMinutes(1).toNanos();
 
     /** @param before the result of the test before, which counts until this one has ended; null if there is no recent one */
     private record Reach(
@@ -58,9 +60,10 @@ final class FailoverLoadBalancer implements ReactorServiceInstanceLoadBalancer {
     private final Failover failover;
     private final Connectivity connectivity;
     private final LongSupplier nanoTime;
+    private final Retests ownRetests;
+    private final Retests otherRetests;
     private final AtomicBoolean prepared = new AtomicBoolean();
     private volatile @Nullable Reach reach;
-    private volatile long retestedAt;
     private volatile long slowLookupAt;
 
     FailoverLoadBalancer(
@@ -75,128 +78,36 @@ final class FailoverLoadBalancer implements ReactorServiceInstanceLoadBalancer {
         this.failover = fallback.failover();
         this.connectivity = connectivity;
         this.nanoTime = nanoTime;
-        this.retestedAt = nanoTime.getAsLong() - RETEST_AFTER;
-        this.slowLookupAt = nanoTime.getAsLong() - TEST_HOLDS_FOR;
+        this.ownRetests = new Retests(connectivity, nanoTime);
+        this.otherRetests = new Retests(connectivity, nanoTime);
+        this.slowLookupAt = nanoTime.getAsLong() - SLOW_LOOKUP_HOLDS_FOR;
     }
 
     @Override
     public Mono<Response<ServiceInstance>> choose(Request request) {
-        Attempts attempts = Attempts.of(request);
+        Lookup there = lookUpFallback(request);
         if (!prepared.get() && !prepared.getAndSet(true)) {
             // A first lookup may take time and another thread, which should not happen in the moment of trouble.
-            var unused =
-                    Mono.defer(() -> other.offered(request)).onErrorComplete().subscribe();
+            var unused = there.offered().onErrorComplete().subscribe();
         }
-        return own.offered(request)
-                .flatMap(
-                        offered -> refusing(attempts).flatMap(refusing -> choose(offered, request, attempts, refusing)))
-                .doOnNext(response -> record(response.getServer(), request, attempts));
+        return new Decision(own.lookUp(request), there).make();
     }
 
-    private Mono<Response<ServiceInstance>> choose(
-            List<ServiceInstance> offered,
-            Request request,
-            @Nullable Attempts attempts,
-            Set<InstanceAddress> refusing) {
-        return failsOver(offered, request, attempts, refusing)
-                .flatMap(away -> away
-                        ? hasRecovered(offered, attempts)
-                                .flatMap(has -> has ? failsOver(offered, request, attempts, refusing) : Mono.just(true))
-                        : Mono.just(false))
-                .flatMap(away -> (away ? other.offered(request) : Mono.just(offered))
-                        .flatMap(list -> (away ? other : own).choose(list, request, attempts, further -> {
-                            Set<InstanceAddress> all = new HashSet<>(refusing);
-                            all.addAll(further);
-                            return failsOver(offered, request, attempts, all)
-                                    .filter(now -> !now.equals(away))
-                                    .flatMap(now -> (away ? own : other).chooseTested(request, attempts));
-                        })));
-    }
-
-    /**
-     * Tests the instances that are remembered as refusing. Without a fallback they would get the call, and so show at once that they are
-     * back.
-     */
-    private Mono<Boolean> hasRecovered(List<ServiceInstance> offered, @Nullable Attempts attempts) {
-        long now = nanoTime.getAsLong();
-        if (now - retestedAt < RETEST_AFTER) {
-            return Mono.just(false);
+    /** An exception concerns just the calls that need the fallback. */
+    private Lookup lookUpFallback(Request request) {
+        try {
+            return other.lookUp(request);
+        } catch (RuntimeException e) {
+            return new Lookup(request, Flux.error(e));
         }
-        retestedAt = now;
-        CompletableFuture<Boolean> accepts =
-                Failover.anyAccepts(offered.stream().filter(connectivity::isRefusing), connectivity::test);
-        return accepts.isDone() || !RankingLoadBalancer.canWait(attempts)
-                ? Mono.just(accepts.getNow(false))
-                : Attempts.await(accepts.completeOnTimeout(false, RETEST_WAIT.toNanos(), TimeUnit.NANOSECONDS));
-    }
-
-    /** Tests the instances of the earlier attempts, because an application's own retry does not say why it has repeated one. */
-    private Mono<Set<InstanceAddress>> refusing(@Nullable Attempts attempts) {
-        return attempts == null || attempts.instances().isEmpty()
-                ? Mono.just(Set.of())
-                : Flux.fromIterable(List.copyOf(attempts.instances()))
-                        .filter(any -> !connectivity.isRefusing(any))
-                        .filterWhen(
-                                any -> Attempts.await(connectivity.test(any)).map(Result.REFUSED::equals))
-                        .map(InstanceAddress::of)
-                        .collect(Collectors.toSet());
-    }
-
-    /**
-     * Compares the instances that the suppliers allow for the call, and not just those that they prefer.
-     *
-     * @param refusing the instances that have refused a test for this call
-     */
-    private Mono<Boolean> failsOver(
-            List<ServiceInstance> offered,
-            Request request,
-            @Nullable Attempts attempts,
-            Set<InstanceAddress> refusing) {
-        ServiceInstance previous = previous(request, attempts);
-        if (previous != null && !RankingLoadBalancer.isIdempotent(request)) {
-            // Spring's retry for WebClient repeats even a POST that has arrived.
-            return Mono.just(fallback.has(previous));
-        }
-        Predicate<ServiceInstance> unreachable = any ->
-                own.rulesOut(any, request) || (!refusing.isEmpty() && refusing.contains(InstanceAddress.of(any)));
-        if (failover.standing(offered, unreachable) == Standing.USABLE) {
-            return Mono.just(false);
-        }
-        // Spring Cloud hides the instance that a retry comes from, which may have answered with an error.
-        List<ServiceInstance> hidden =
-                previous == null || offered.isEmpty() || fallback.has(previous) ? List.of() : List.of(previous);
-        Ranking ranking = new Ranking(unreachable, any -> false).withUnwell(failover::isDoubtful);
-        return own.ranked(request, ranking).flatMap(allowed -> {
-            Standing here = failover.standing(
-                    Stream.of(offered, allowed, hidden).flatMap(List::stream).toList(), unreachable);
-            Predicate<List<ServiceInstance>> better =
-                    there -> failover.standing(there, unreachable).isBetterThan(here);
-            return switch (here) {
-                case USABLE -> Mono.just(false);
-                case DOUBTFUL ->
-                    promptly(other.ranked(request, ranking))
-                            .flatMap(there -> better.test(there) ? isReachable(there, attempts) : Mono.just(false));
-                case UNREACHABLE -> other.ranked(request, ranking).map(better::test);
-            };
-        });
     }
 
     /** Finds no instance if the lookup is slow. For a minute after that, no call waits for one. */
     private Mono<List<ServiceInstance>> promptly(Mono<List<ServiceInstance>> lookup) {
         Mono<List<ServiceInstance>> none = Mono.just(List.of());
-        return nanoTime.getAsLong() - slowLookupAt < TEST_HOLDS_FOR
+        return nanoTime.getAsLong() - slowLookupAt < SLOW_LOOKUP_HOLDS_FOR
                 ? Mono.firstWithSignal(lookup, none)
                 : lookup.timeout(LOOKUP_WAIT, none.doOnNext(any -> slowLookupAt = nanoTime.getAsLong()));
-    }
-
-    /** The instance of the attempt before this one, if any. */
-    private @Nullable ServiceInstance previous(@Nullable Request request, @Nullable Attempts attempts) {
-        if (attempts != null) {
-            return attempts.lastOf(failover);
-        }
-        return request != null && request.getContext() instanceof RetryableRequestContext retry
-                ? retry.getPreviousServiceInstance()
-                : null;
     }
 
     /** Only the first call in a minute waits for the test, since a fallback that is out of reach does not answer it. */
@@ -213,17 +124,162 @@ final class FailoverLoadBalancer implements ReactorServiceInstanceLoadBalancer {
                 : Mono.just(last.accepts.getNow(Boolean.TRUE.equals(last.before)));
     }
 
-    private void record(@Nullable ServiceInstance chosen, Request request, @Nullable Attempts attempts) {
-        if (chosen == null) {
-            return;
+    /** Chooses the instance for one attempt. Its steps may run on different threads, but one after another. */
+    private final class Decision {
+
+        private final Lookup here;
+        private final Lookup there;
+        private final Request request;
+        private final @Nullable Attempts attempts;
+
+        /** The instances that have refused a test for this call. */
+        private final Set<InstanceAddress> refusing = new HashSet<>();
+
+        /** Matches the instances of a side at which this call has used up its tests. */
+        private Predicate<ServiceInstance> givenUp = any -> false;
+
+        Decision(Lookup here, Lookup there) {
+            this.here = here;
+            this.there = there;
+            this.request = here.request();
+            this.attempts = Attempts.of(request);
         }
-        boolean away = fallback.has(chosen);
-        failover.chose(away);
-        if (away) {
-            failover.countCall();
+
+        Mono<Response<ServiceInstance>> make() {
+            return here.offered()
+                    .flatMap(offered -> testEarlierInstances()
+                            .then(Mono.defer(() -> failsOver(offered)))
+                            .flatMap(away -> choose(away, offered)))
+                    .doOnNext(response -> record(response.getServer()));
         }
-        if (attempts != null) {
-            attempts.chosenBy(failover, (away ? own : other).hasUntried(request, attempts));
+
+        /** An application's own retry does not say why it has repeated an attempt. */
+        private Mono<?> testEarlierInstances() {
+            return attempts == null || attempts.instances().isEmpty()
+                    ? Mono.empty()
+                    : Flux.fromIterable(List.copyOf(attempts.instances()))
+                            .filter(any -> !connectivity.isRefusing(any))
+                            .filterWhen(any ->
+                                    Attempts.await(connectivity.test(any)).map(Result.REFUSED::equals))
+                            .doOnNext(any -> refusing.add(InstanceAddress.of(any)))
+                            .then();
+        }
+
+        /** Turns to the other side after all if the chosen one refuses the tests for this call. */
+        private Mono<Response<ServiceInstance>> choose(boolean away, List<ServiceInstance> offered) {
+            return (away ? there.offered() : Mono.just(offered))
+                    .flatMap(list -> balancer(away).choose(list, lookup(away), attempts, refused -> {
+                        refusing.addAll(refused);
+                        if (refused.size() + RankingLoadBalancer.tried(attempts).size()
+                                >= RankingLoadBalancer.MOST_TESTS) {
+                            givenUp = any -> fallback.has(any) == away;
+                        }
+                        return failsOver(offered)
+                                .filter(now -> now != away)
+                                .flatMap(now -> balancer(now).chooseTested(lookup(now), attempts));
+                    }));
+        }
+
+        private Mono<Boolean> failsOver(List<ServiceInstance> offered) {
+            ServiceInstance previous = previous();
+            if (previous != null && !RankingLoadBalancer.isIdempotent(request)) {
+                // Spring's retry for WebClient repeats even a POST that has arrived.
+                return Mono.just(fallback.has(previous));
+            }
+            if (failover.standing(offered, this::isUnreachable) == Standing.USABLE) {
+                return Mono.just(false);
+            }
+            // Spring Cloud hides the instance that a retry comes from, which may have answered with an error.
+            return compare(
+                    offered,
+                    previous == null || offered.isEmpty() || fallback.has(previous) ? List.of() : List.of(previous));
+        }
+
+        /** Compares the instances that the suppliers allow for the call, and not just those that they prefer. */
+        private Mono<Boolean> compare(List<ServiceInstance> offered, List<ServiceInstance> hidden) {
+            Set<ServiceInstance> refusingHere = ConcurrentHashMap.newKeySet();
+            Set<ServiceInstance> refusingThere = ConcurrentHashMap.newKeySet();
+            return ranked(here, refusingHere).flatMap(allowed -> {
+                Standing standing = failover.standing(
+                        Stream.of(offered, allowed, hidden)
+                                .flatMap(List::stream)
+                                .toList(),
+                        this::isUnreachable);
+                Mono<Boolean> isBetter = switch (standing) {
+                    case USABLE -> Mono.just(false);
+                    case DOUBTFUL ->
+                        promptly(ranked(there, refusingThere))
+                                .flatMap(
+                                        far -> isBetter(far, standing) ? isReachable(far, attempts) : Mono.just(false));
+                    case UNREACHABLE ->
+                        ranked(there, refusingThere)
+                                .map(far -> offered.isEmpty() ? !far.isEmpty() : isBetter(far, standing));
+                };
+                Duration rescue = standing == Standing.UNREACHABLE ? RESCUE_WAIT : Duration.ZERO;
+                return isBetter.flatMap(away -> (away
+                                ? ownRetests.anyIsBack(refusingHere, ifItCanWait(RETURN_WAIT))
+                                : otherRetests.anyIsBack(refusingThere, ifItCanWait(rescue)))
+                        .flatMap(isBack -> isBack ? compare(offered, hidden) : Mono.just(away)));
+            });
+        }
+
+        /** @param remembered gets the instances that count as refusing, also those that a preference hides */
+        private Mono<List<ServiceInstance>> ranked(Lookup side, Set<ServiceInstance> remembered) {
+            Predicate<ServiceInstance> unreachable = any -> {
+                if (connectivity.isRefusing(any)) {
+                    remembered.add(any);
+                }
+                return isUnreachable(any);
+            };
+            return side.ranked(new Ranking(unreachable, any -> false).withUnwell(failover::isDoubtful))
+                    .doOnNext(best ->
+                            best.stream().filter(connectivity::isRefusing).forEach(remembered::add));
+        }
+
+        private boolean isBetter(List<ServiceInstance> instances, Standing than) {
+            return failover.standing(instances, this::isUnreachable).isBetterThan(than);
+        }
+
+        private boolean isUnreachable(ServiceInstance instance) {
+            return own.rulesOut(instance, request)
+                    || givenUp.test(instance)
+                    || (!refusing.isEmpty() && refusing.contains(InstanceAddress.of(instance)));
+        }
+
+        private Duration ifItCanWait(Duration patience) {
+            return RankingLoadBalancer.canWait(attempts) ? patience : Duration.ZERO;
+        }
+
+        /** The instance of the attempt before this one, if any. */
+        private @Nullable ServiceInstance previous() {
+            if (attempts != null) {
+                return attempts.lastOf(failover);
+            }
+            return request != null && request.getContext() instanceof RetryableRequestContext retry
+                    ? retry.getPreviousServiceInstance()
+                    : null;
+        }
+
+        private void record(@Nullable ServiceInstance chosen) {
+            if (chosen == null) {
+                return;
+            }
+            boolean away = fallback.has(chosen);
+            failover.chose(away);
+            if (away) {
+                failover.countCall();
+            }
+            if (attempts != null) {
+                attempts.chosenBy(failover, balancer(!away).hasUntried(lookup(!away), attempts));
+            }
+        }
+
+        private RankingLoadBalancer balancer(boolean away) {
+            return away ? other : own;
+        }
+
+        private Lookup lookup(boolean away) {
+            return away ? there : here;
         }
     }
 }

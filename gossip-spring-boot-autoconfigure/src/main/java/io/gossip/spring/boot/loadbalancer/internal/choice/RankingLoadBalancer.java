@@ -63,7 +63,7 @@ public final class RankingLoadBalancer implements ReactorServiceInstanceLoadBala
     private static final Set<String> REPEATABLE = Set.of("GET", "HEAD", "OPTIONS", "TRACE");
 
     /** How many refusing instances one call tests. */
-    private static final int MOST_TESTS = 16;
+    static final int MOST_TESTS = 16;
 
     /** Operators know this warning from the load balancer that this one replaces. */
     private static final Logger log = LoggerFactory.getLogger(RoundRobinLoadBalancer.class);
@@ -109,22 +109,18 @@ public final class RankingLoadBalancer implements ReactorServiceInstanceLoadBala
     @Override
     public Mono<Response<ServiceInstance>> choose(Request request) {
         Attempts attempts = Attempts.of(request);
-        return offered(request).flatMap(offered -> choose(offered, request, attempts, null));
+        Lookup lookup = lookUp(request);
+        return lookup.offered().flatMap(offered -> choose(offered, lookup, attempts, null));
     }
 
-    Mono<List<ServiceInstance>> offered(Request request) {
-        return suppliers.offered(request);
-    }
-
-    /** The instances that the suppliers allow for a call if their preferences see only those that rank best. */
-    Mono<List<ServiceInstance>> ranked(Request request, Ranking ranking) {
-        return suppliers.ranked(request, ranking);
+    Lookup lookUp(Request request) {
+        return suppliers.lookUp(request);
     }
 
     /** @param elsewhere may answer a call instead if all instances refuse its test, and gets their addresses; null if nothing can */
     Mono<Response<ServiceInstance>> choose(
             List<ServiceInstance> offered,
-            Request request,
+            Lookup lookup,
             @Nullable Attempts attempts,
             @Nullable Function<Set<InstanceAddress>, Mono<Response<ServiceInstance>>> elsewhere) {
         if (offered.isEmpty()) {
@@ -134,22 +130,22 @@ public final class RankingLoadBalancer implements ReactorServiceInstanceLoadBala
         // A call has few attempts, and must not spend them all before it learns that it should go elsewhere.
         boolean testsAll =
                 elsewhere != null && connectivity != null && !tried(attempts).isEmpty();
-        return pick(offered, request, tried(attempts))
-                .flatMap(chosen -> testsAll || (needsTest(chosen, request) && canWait(attempts))
-                        ? tested(chosen, request, attempts, elsewhere)
-                        : Mono.just(response(chosen, request, attempts)));
+        return pick(offered, lookup, tried(attempts))
+                .flatMap(chosen -> testsAll || (needsTest(chosen, lookup.request()) && canWait(attempts))
+                        ? tested(chosen, lookup, attempts, elsewhere)
+                        : Mono.just(response(chosen, lookup, attempts)));
     }
 
     /** One of the best instances that the call has not been sent to and that does not refuse a test; empty if there is none. */
-    Mono<Response<ServiceInstance>> chooseTested(Request request, @Nullable Attempts attempts) {
-        return untried(request, tried(attempts))
-                .flatMap(first -> firstNotRefusing(first, request, new HashSet<>(tried(attempts))))
-                .map(instance -> response(instance, request, attempts));
+    Mono<Response<ServiceInstance>> chooseTested(Lookup lookup, @Nullable Attempts attempts) {
+        return untried(lookup, tried(attempts))
+                .flatMap(first -> firstNotRefusing(first, lookup, new HashSet<>(tried(attempts))))
+                .map(instance -> response(instance, lookup, attempts));
     }
 
     /** Finds out, on each subscription, whether an instance is left for another attempt. */
-    Mono<Boolean> hasUntried(Request request, Attempts attempts) {
-        return Mono.defer(() -> untried(request, attempts.tried()).hasElement());
+    Mono<Boolean> hasUntried(Lookup lookup, Attempts attempts) {
+        return Mono.defer(() -> untried(lookup, attempts.tried()).hasElement());
     }
 
     /** Whether a call must not go to an instance, or cannot reach it. */
@@ -157,11 +153,12 @@ public final class RankingLoadBalancer implements ReactorServiceInstanceLoadBala
         return hints.bars(instance, request) || service.alive().rulesOut(instance);
     }
 
-    private static Set<InstanceAddress> tried(@Nullable Attempts attempts) {
+    static Set<InstanceAddress> tried(@Nullable Attempts attempts) {
         return attempts == null ? Set.of() : attempts.tried();
     }
 
-    private Mono<ServiceInstance> pick(List<ServiceInstance> offered, Request request, Set<InstanceAddress> tried) {
+    private Mono<ServiceInstance> pick(List<ServiceInstance> offered, Lookup lookup, Set<InstanceAddress> tried) {
+        Request request = lookup.request();
         if (!suppliers.isRanked()) {
             service.refresh();
         }
@@ -169,7 +166,7 @@ public final class RankingLoadBalancer implements ReactorServiceInstanceLoadBala
         boolean hasSession = offered.size() == 1 && suppliers.isSticky();
         String key = service.keyOf(request);
         if (key != null && !hasSession) {
-            return owner(key, offered, request, ranking);
+            return owner(key, offered, lookup, ranking);
         }
         Predicate<ServiceInstance> usable =
                 any -> !ranking.overrules(any, offered) && (hasSession || !service.isDrained(any));
@@ -178,7 +175,7 @@ public final class RankingLoadBalancer implements ReactorServiceInstanceLoadBala
                 ? turns.get().next(offered, usable)
                 : zoneTurns.get().next(shares, usable);
         if (turn == null) {
-            return suppliers.best(offered, request, ranking).map(best -> oneOf(best, request));
+            return lookup.best(offered, ranking).map(best -> oneOf(best, request));
         }
         InstanceAddress address = InstanceAddress.of(turn);
         if (tried.isEmpty() && !hasSession) {
@@ -200,16 +197,16 @@ public final class RankingLoadBalancer implements ReactorServiceInstanceLoadBala
             List<ServiceInstance> far = near.stream().filter(shares::isRemote).toList();
             return Mono.just(moves.get().from(turn, trouble, inZone, far));
         }
-        return (moves.get().leave(near) ? beyond(offered, request, tried) : Mono.just(List.<ServiceInstance>of()))
+        return (moves.get().leave(near) ? beyond(offered, lookup, tried) : Mono.just(List.<ServiceInstance>of()))
                 .map(far -> moves.get().from(turn, trouble, near, far));
     }
 
     /** The owner of a key, or its first substitute that the call can go to. */
-    private Mono<ServiceInstance> owner(String key, List<ServiceInstance> offered, Request request, Ranking ranking) {
+    private Mono<ServiceInstance> owner(String key, List<ServiceInstance> offered, Lookup lookup, Ranking ranking) {
         ServiceInstance owner = owners.in(service.listed(), offered).owner(key, any -> !ranking.rulesOut(any));
         return owner != null
                 ? Mono.just(owner)
-                : suppliers.best(offered, request, ranking).map(best -> oneOf(best, request));
+                : lookup.best(offered, ranking).map(best -> oneOf(best, lookup.request()));
     }
 
     /** Chooses among the instances that are left for a call, of which there is at least one. */
@@ -237,12 +234,11 @@ public final class RankingLoadBalancer implements ReactorServiceInstanceLoadBala
 
     /** The usable instances that the suppliers would offer without those that they prefer. */
     private Mono<List<ServiceInstance>> beyond(
-            List<ServiceInstance> offered, Request request, Set<InstanceAddress> tried) {
+            List<ServiceInstance> offered, Lookup lookup, Set<InstanceAddress> tried) {
         Set<InstanceAddress> hidden = new HashSet<>(tried);
         offered.forEach(instance -> hidden.add(InstanceAddress.of(instance)));
-        Ranking ranking = service.alive().after(hidden).barring(instance -> hints.bars(instance, request));
-        return suppliers
-                .ranked(request, ranking)
+        Ranking ranking = service.alive().after(hidden).barring(instance -> hints.bars(instance, lookup.request()));
+        return lookup.ranked(ranking)
                 .map(all -> all.stream()
                         .filter(any -> !ranking.avoids(any) && !service.isDrained(any))
                         .toList());
@@ -254,12 +250,12 @@ public final class RankingLoadBalancer implements ReactorServiceInstanceLoadBala
                 .barring(instance -> hints.bars(instance, request));
     }
 
-    private Response<ServiceInstance> response(ServiceInstance instance, Request request, @Nullable Attempts attempts) {
+    private Response<ServiceInstance> response(ServiceInstance instance, Lookup lookup, @Nullable Attempts attempts) {
         if (attempts != null) {
             if (attempts.isRepeated()) {
                 service.countRepeatedCall();
             }
-            attempts.add(instance, hasUntried(request, attempts));
+            attempts.add(instance, hasUntried(lookup, attempts));
         }
         suppliers.selected(instance);
         service.zones().called(instance);
@@ -288,23 +284,23 @@ public final class RankingLoadBalancer implements ReactorServiceInstanceLoadBala
      */
     private Mono<Response<ServiceInstance>> tested(
             ServiceInstance chosen,
-            Request request,
+            Lookup lookup,
             @Nullable Attempts attempts,
             @Nullable Function<Set<InstanceAddress>, Mono<Response<ServiceInstance>>> elsewhere) {
         Set<InstanceAddress> passed = new HashSet<>(tried(attempts));
         return (elsewhere == null ? suppliers.hasChoice() : Mono.just(true))
                 .filter(choice -> choice)
-                .flatMap(choice -> firstNotRefusing(chosen, request, passed))
-                .map(instance -> response(instance, request, attempts))
+                .flatMap(choice -> firstNotRefusing(chosen, lookup, passed))
+                .map(instance -> response(instance, lookup, attempts))
                 .switchIfEmpty(Mono.defer(() -> {
                     passed.removeAll(tried(attempts));
                     return elsewhere == null ? Mono.empty() : elsewhere.apply(passed);
                 }))
-                .switchIfEmpty(Mono.fromSupplier(() -> response(chosen, request, attempts)));
+                .switchIfEmpty(Mono.fromSupplier(() -> response(chosen, lookup, attempts)));
     }
 
     private Mono<ServiceInstance> firstNotRefusing(
-            ServiceInstance instance, Request request, Set<InstanceAddress> tried) {
+            ServiceInstance instance, Lookup lookup, Set<InstanceAddress> tried) {
         return Attempts.await(Objects.requireNonNull(connectivity).test(instance))
                 .flatMap(result -> {
                     if (result != Result.REFUSED) {
@@ -312,19 +308,19 @@ public final class RankingLoadBalancer implements ReactorServiceInstanceLoadBala
                     }
                     tried.add(InstanceAddress.of(instance));
                     return tried.size() < MOST_TESTS
-                            ? untried(request, tried).flatMap(next -> firstNotRefusing(next, request, tried))
+                            ? untried(lookup, tried).flatMap(next -> firstNotRefusing(next, lookup, tried))
                             : Mono.empty();
                 });
     }
 
     /** One of the best instances that have not been tried; empty if there is none. */
-    private Mono<ServiceInstance> untried(Request request, Set<InstanceAddress> tried) {
-        Ranking ranking = ranking(request, tried);
-        return suppliers
-                .offered(request)
-                .flatMap(offered -> suppliers.best(offered, request, ranking))
+    private Mono<ServiceInstance> untried(Lookup lookup, Set<InstanceAddress> tried) {
+        Ranking ranking = ranking(lookup.request(), tried);
+        return lookup.offered()
+                .onErrorComplete()
+                .flatMap(offered -> lookup.best(offered, ranking))
                 .map(best -> best.stream().filter(not(ranking::hasTried)).toList())
                 .filter(not(List::isEmpty))
-                .map(untried -> oneOf(untried, request));
+                .map(untried -> oneOf(untried, lookup.request()));
     }
 }

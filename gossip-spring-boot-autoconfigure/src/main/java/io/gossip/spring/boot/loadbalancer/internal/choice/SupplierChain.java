@@ -9,7 +9,6 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.cloud.client.ServiceInstance;
@@ -35,7 +34,7 @@ import reactor.core.publisher.Mono;
  * still holds.
  *
  * <p>The chain of this library has a place for the ranking. Spring Cloud offers no way into other chains, so its own
- * suppliers there get a new delegate by reflection, when a call first needs it. Suppliers of the application are never
+ * suppliers there get a new delegate by reflection, as late as possible. Suppliers of the application are never
  * changed, and get their usual instances while one of the preferred ones is good: they may choose a shard by its position.
  */
 @SuppressWarnings("rawtypes") // as Spring Cloud declares Request
@@ -52,32 +51,26 @@ final class SupplierChain {
     private final SingletonSupplier<ServiceInstanceListSupplier> rankable;
     private final SingletonSupplier<Boolean> sticky;
     private final SingletonSupplier<Boolean> ranked;
+    private final SingletonSupplier<Boolean> allSpringClouds;
 
     SupplierChain(Supplier<ServiceInstanceListSupplier> chain) {
         this.top = SingletonSupplier.of(chain);
         this.rankable = SingletonSupplier.of(this::withGates);
         this.sticky = SingletonSupplier.of(() -> has(RequestBasedStickySessionServiceInstanceListSupplier.class));
         this.ranked = SingletonSupplier.of(() -> has(PreferredInstanceListSupplier.class));
+        this.allSpringClouds = SingletonSupplier.of(() -> links().stream().allMatch(SupplierChain::isSpringClouds));
     }
 
-    /** The instances that the chain offers for a request. */
-    Mono<List<ServiceInstance>> offered(Request request) {
-        return top.obtain().get(request).next();
-    }
-
-    /** The instances that the chain allows for a request and that rank best; not empty if some were offered. */
-    Mono<List<ServiceInstance>> best(List<ServiceInstance> offered, Request request, Ranking ranking) {
-        List<ServiceInstance> best = ranking.best(offered);
-        return best.stream().allMatch(ranking::avoids)
-                ? ranked(request, ranking).map(others -> better(best, others, ranking))
-                : Mono.just(best);
-    }
-
-    /** The instances that the chain offers if its preferences see only those that rank best. */
-    Mono<List<ServiceInstance>> ranked(Request request, Ranking ranking) {
-        return first(() -> rankable.obtain().get(request))
-                .contextWrite(context -> context.put(Ranking.class, ranking))
-                .onErrorReturn(List.of());
+    /** Call this on the thread of the caller. Spring Cloud's suppliers read no thread-local values, so they may also be asked later. */
+    Lookup lookUp(Request request) {
+        if (!allSpringClouds.obtain()) {
+            return new Lookup(request, rankable.obtain().get(request));
+        }
+        Flux<List<ServiceInstance>> usual = top.obtain().get(request);
+        return new Lookup(
+                request,
+                Flux.deferContextual(context ->
+                        context.hasKey(Ranking.class) ? rankable.obtain().get(request) : usual));
     }
 
     /** Whether the chain repeats each instance according to its weight. */
@@ -98,7 +91,7 @@ final class SupplierChain {
     /** The classes that decide which instances a first attempt may go to, from the top of the chain. */
     List<Class<?>> kinds() {
         return links().stream()
-                .filter(link -> !(link instanceof RetryAwareServiceInstanceListSupplier))
+                .filter(link -> !(link instanceof RetryAwareServiceInstanceListSupplier || link instanceof Link))
                 .<Class<?>>map(Object::getClass)
                 .toList();
     }
@@ -124,14 +117,6 @@ final class SupplierChain {
 
     private static Mono<List<ServiceInstance>> first(Supplier<Flux<List<ServiceInstance>>> lists) {
         return Flux.defer(lists).next().defaultIfEmpty(List.of());
-    }
-
-    private static List<ServiceInstance> better(
-            List<ServiceInstance> offered, List<ServiceInstance> others, Ranking ranking) {
-        List<ServiceInstance> best =
-                ranking.best(Stream.concat(offered.stream(), others.stream()).toList());
-        // A preference gives way only to instances that are better.
-        return best.stream().anyMatch(offered::contains) ? offered : best;
     }
 
     private List<ServiceInstanceListSupplier> links() {
@@ -164,7 +149,7 @@ final class SupplierChain {
     }
 
     private static boolean isSpringClouds(ServiceInstanceListSupplier supplier) {
-        return supplier.getClass().getPackageName().equals(ServiceInstanceListSupplier.class.getPackageName());
+        return supplier.getClass().getName().startsWith("org.springframework.cloud.loadbalancer.");
     }
 
     private static void setDelegate(ServiceInstanceListSupplier supplier, ServiceInstanceListSupplier delegate) {
@@ -185,9 +170,14 @@ final class SupplierChain {
             super(delegate);
         }
 
-        /** @param ask asks a supplier in the way that this one was asked */
+        /**
+         * @param usual the answer of the delegate
+         * @param ask asks a supplier in the way that this one was asked, but perhaps on another thread
+         */
         abstract Flux<List<ServiceInstance>> ranked(
-                Ranking ranking, Function<ServiceInstanceListSupplier, Flux<List<ServiceInstance>>> ask);
+                Ranking ranking,
+                Flux<List<ServiceInstance>> usual,
+                Function<ServiceInstanceListSupplier, Flux<List<ServiceInstance>>> ask);
 
         @Override
         public Flux<List<ServiceInstance>> get() {
@@ -204,7 +194,7 @@ final class SupplierChain {
             Flux<List<ServiceInstance>> usual = ask.apply(delegate); // at once, since it may read thread-local values
             return Flux.deferContextual(context -> {
                 Ranking ranking = context.getOrDefault(Ranking.class, null);
-                return ranking == null ? usual : ranked(ranking, ask);
+                return ranking == null ? usual : ranked(ranking, usual, ask);
             });
         }
     }
@@ -221,12 +211,13 @@ final class SupplierChain {
 
         @Override
         Flux<List<ServiceInstance>> ranked(
-                Ranking ranking, Function<ServiceInstanceListSupplier, Flux<List<ServiceInstance>>> ask) {
+                Ranking ranking,
+                Flux<List<ServiceInstance>> usual,
+                Function<ServiceInstanceListSupplier, Flux<List<ServiceInstance>>> ask) {
             return first(() -> ask.apply(preference))
                     .contextWrite(context -> context.delete(Ranking.class))
-                    .flatMapMany(preferred -> preferred.stream().allMatch(ranking::avoids)
-                            ? ask.apply(delegate).map(ranking::best)
-                            : ask.apply(delegate));
+                    .flatMapMany(preferred ->
+                            preferred.stream().allMatch(ranking::avoids) ? usual.map(ranking::best) : usual);
         }
     }
 
@@ -242,7 +233,9 @@ final class SupplierChain {
 
         @Override
         Flux<List<ServiceInstance>> ranked(
-                Ranking ranking, Function<ServiceInstanceListSupplier, Flux<List<ServiceInstance>>> ask) {
+                Ranking ranking,
+                Flux<List<ServiceInstance>> usual,
+                Function<ServiceInstanceListSupplier, Flux<List<ServiceInstance>>> ask) {
             return cache.getDelegate().get();
         }
     }

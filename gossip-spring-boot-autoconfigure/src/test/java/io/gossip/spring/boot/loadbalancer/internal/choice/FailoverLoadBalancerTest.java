@@ -1,5 +1,6 @@
 package io.gossip.spring.boot.loadbalancer.internal.choice;
 
+import static java.util.function.UnaryOperator.identity;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.spring.boot.GossipProperties.Loadbalancer;
@@ -16,9 +17,13 @@ import java.net.URI;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.IntFunction;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -30,13 +35,17 @@ import org.springframework.cloud.client.ServiceInstance;
 import org.springframework.cloud.client.loadbalancer.DefaultRequest;
 import org.springframework.cloud.client.loadbalancer.RequestData;
 import org.springframework.cloud.client.loadbalancer.RetryableRequestContext;
+import org.springframework.cloud.loadbalancer.config.LoadBalancerZoneConfig;
+import org.springframework.cloud.loadbalancer.core.DelegatingServiceInstanceListSupplier;
 import org.springframework.cloud.loadbalancer.core.ReactorServiceInstanceLoadBalancer;
 import org.springframework.cloud.loadbalancer.core.ServiceInstanceListSupplier;
+import org.springframework.cloud.loadbalancer.core.ZonePreferenceServiceInstanceListSupplier;
 import org.springframework.http.HttpHeaders;
 import org.springframework.http.HttpMethod;
 import org.springframework.util.LinkedMultiValueMap;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
+import reactor.core.scheduler.Schedulers;
 
 /** The instances of the service have the ports from 1 on, and those of its fallback the ports from 11 on. */
 class FailoverLoadBalancerTest {
@@ -89,6 +98,14 @@ class FailoverLoadBalancerTest {
 
         assertThat(List.of(caller.call("GET"), caller.call("GET"), caller.call("POST")))
                 .containsOnly(11);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"GET", "POST"})
+    void aCallFailsOverIfMoreInstancesRefuseThanItTests(String method) {
+        Caller caller = new Caller(states("REFUSING ".repeat(80)), states("WELL"), true, true);
+
+        assertThat(caller.call(method)).isEqualTo(81);
     }
 
     @Test
@@ -158,11 +175,11 @@ class FailoverLoadBalancerTest {
     @Timeout(10)
     void callsThatHaveAnInstanceDoNotWaitForARegistryThatHangs() {
         Caller caller = new Caller(states("UNHEALTHY"), states("WELL"), true, true);
-        caller.registryOfFallback = Mono.never();
+        caller.registryOfFallback = Mono::never;
 
         assertThat(Stream.generate(() -> caller.call("GET")).limit(100)).containsOnly(1);
 
-        caller.registryOfFallback = Mono.empty();
+        caller.registryOfFallback = Mono::empty;
         assertThat(caller.call("GET")).isEqualTo(11);
     }
 
@@ -230,6 +247,75 @@ class FailoverLoadBalancerTest {
         }
     }
 
+    @Test
+    void aCallFindsAnyInstanceThatIsBackAndPrefersAUsableLocalOne() {
+        for (int seed = 0; seed < 300; seed++) {
+            SplittableRandom random = new SplittableRandom(seed);
+            IntFunction<List<State>> some = count -> random.ints(count, 0, 3)
+                    .mapToObj(List.of(State.WELL, State.WELL, State.UNHEALTHY)::get)
+                    .toList();
+            List<State> own = some.apply(random.nextInt(5));
+            List<State> fallback = some.apply(1 + random.nextInt(4));
+            Caller caller = new Caller(
+                    own,
+                    fallback,
+                    true,
+                    true,
+                    random.nextBoolean() ? FailoverLoadBalancerTest::preferringAZone : identity());
+            List<Integer> ports = List.copyOf(new TreeSet<>(caller.hosts.accepting));
+            for (int step = 0; step < 40; step++) {
+                Integer port = ports.get(random.nextInt(ports.size()));
+                caller.hosts.accepting.remove(port);
+                caller.hosts.accepting.addAll(random.nextInt(4) == 0 ? List.of(port) : List.of());
+                caller.hosts.pass(Duration.ofMillis(random.nextInt(1_000, 3_000)));
+                Set<Integer> up = caller.hosts.accepting;
+
+                int answered = caller.call(random.nextBoolean() ? "GET" : "POST");
+
+                String situation = "seed %d, step %d: %s, %s, up are %s".formatted(seed, step, own, fallback, up);
+                assertThat(answered != FAILED).as(situation).isEqualTo(!up.isEmpty());
+                if (up.stream().anyMatch(any -> any < 11 && own.get(any - 1) == State.WELL)) {
+                    assertThat(answered).as(situation).isLessThan(11);
+                }
+            }
+        }
+    }
+
+    @Test
+    void aRestrictionByAThreadLocalValueHoldsIfTheLookupEndsOnAnotherThread() {
+        ThreadLocal<Integer> tenant = ThreadLocal.withInitial(() -> 0);
+        Caller caller = new Caller(
+                states(""), states("WELL WELL"), true, true, all -> new DelegatingServiceInstanceListSupplier(all) {
+                    @Override
+                    public Flux<List<ServiceInstance>> get() {
+                        int parity = tenant.get();
+                        return delegate.get()
+                                .subscribeOn(Schedulers.boundedElastic())
+                                .map(list -> list.stream()
+                                        .filter(any -> any.getPort() % 2 == parity)
+                                        .toList());
+                    }
+                });
+        tenant.set(1);
+
+        assertThat(List.of(caller.call("GET"), caller.call("GET"), caller.call("POST")))
+                .containsOnly(11);
+    }
+
+    @Test
+    void anExceptionOfTheFallbacksSuppliersDoesNotConcernLocalCalls() {
+        Caller caller = new Caller(states("WELL"), states("WELL"), true, true);
+        caller.registryOfFallback = () -> {
+            throw new IllegalStateException("no tenant");
+        };
+
+        assertThat(caller.call("GET")).isEqualTo(1);
+    }
+
+    private static ServiceInstanceListSupplier preferringAZone(ServiceInstanceListSupplier all) {
+        return new ZonePreferenceServiceInstanceListSupplier(all, new LoadBalancerZoneConfig("near"));
+    }
+
     private static List<State> states(String names) {
         return Stream.of(names.split(" "))
                 .filter(name -> !name.isEmpty())
@@ -246,21 +332,33 @@ class FailoverLoadBalancerTest {
         List<ServiceInstance> offered;
 
         /** Completes when the instances of the fallback are known. */
-        Mono<Void> registryOfFallback = Mono.empty();
+        Supplier<Mono<Void>> registryOfFallback = Mono::empty;
 
         private final Connectivity connectivity;
         private final ReactorServiceInstanceLoadBalancer balancer;
 
         Caller(List<State> ownStates, List<State> fallbackStates, boolean failsOver, boolean remembersRefusals) {
+            this(ownStates, fallbackStates, failsOver, remembersRefusals, identity());
+        }
+
+        /** @param chain adds suppliers to those of both sides */
+        Caller(
+                List<State> ownStates,
+                List<State> fallbackStates,
+                boolean failsOver,
+                boolean remembersRefusals,
+                UnaryOperator<ServiceInstanceListSupplier> chain) {
             connectivity = hosts.connectivity(remembersRefusals);
             own = instances("inventory", 1, ownStates);
             offered = own;
-            List<ServiceInstance> far = instances("inventory-west", 11, fallbackStates);
-            RankingLoadBalancer here =
-                    balancer(hosts.service(connectivity, false, () -> own), supplier(() -> Flux.just(offered)));
+            List<ServiceInstance> far = instances("inventory-west", Math.max(11, own.size() + 1), fallbackStates);
+            RankingLoadBalancer here = balancer(
+                    hosts.service(connectivity, false, () -> own), chain.apply(supplier(() -> Flux.just(offered))));
             BalancedService there = hosts.service(connectivity, false, () -> far);
-            Fallback fallback =
-                    new Fallback(failover, there, supplier(() -> registryOfFallback.thenMany(Flux.just(far))));
+            Fallback fallback = new Fallback(
+                    failover,
+                    there,
+                    chain.apply(supplier(() -> registryOfFallback.get().thenMany(Flux.just(far)))));
             balancer = failsOver
                     ? new FailoverLoadBalancer(
                             here, balancer(there, fallback.defaultSuppliers()), fallback, connectivity, hosts::nanoTime)
@@ -317,10 +415,11 @@ class FailoverLoadBalancerTest {
             } else if (state != State.REFUSING) {
                 hosts.accepting.add(port);
             }
+            String zone = port % 2 == 1 ? "near" : "far";
             Map<String, String> metadata = switch (state) {
-                case UNHEALTHY -> Map.of("gossip-unhealthy", "true");
-                case STALE -> Map.of("gossip-stale", "true");
-                default -> Map.of();
+                case UNHEALTHY -> Map.of("zone", zone, "gossip-unhealthy", "true");
+                case STALE -> Map.of("zone", zone, "gossip-stale", "true");
+                default -> Map.of("zone", zone);
             };
             return new GossipServiceInstance(new io.gossip.discovery.ServiceInstance(
                     "i" + port, service, "127.0.0.1", port, false, metadata, "node-" + port, state == State.SUSPECTED));

@@ -30,6 +30,7 @@ import org.springframework.cloud.loadbalancer.core.ZonePreferenceServiceInstance
 import org.springframework.cloud.loadbalancer.support.LoadBalancerClientFactory;
 import org.springframework.cloud.loadbalancer.support.ServiceInstanceListSuppliers;
 import reactor.core.publisher.Flux;
+import reactor.core.scheduler.Schedulers;
 
 /** Chains of the application, while the instances that they prefer are dead. */
 class SupplierChainTest {
@@ -105,6 +106,42 @@ class SupplierChainTest {
 
             assertThat(choices(balancer)).containsOnly(1);
         }
+    }
+
+    @Test
+    void aRestrictionByAThreadLocalValueHoldsIfTheLookupEndsOnAnotherThread() {
+        ThreadLocal<String> version = ThreadLocal.withInitial(() -> "1");
+        UnaryOperator<ServiceInstanceListSupplier> ofThread =
+                below -> new DelegatingServiceInstanceListSupplier(below) {
+                    @Override
+                    public Flux<List<ServiceInstance>> get() {
+                        String wanted = version.get();
+                        return delegate.get()
+                                .subscribeOn(Schedulers.boundedElastic())
+                                .map(list -> list.stream()
+                                        .filter(any ->
+                                                any.getMetadata().get("version").equals(wanted))
+                                        .toList());
+                    }
+                };
+        version.set("2");
+        for (ServiceInstanceListSupplier chain : List.of(ofThread.apply(zone(all())), zone(ofThread.apply(all())))) {
+            Balancer balancer = new Balancer(chain);
+            balancer.hosts.killed.addAll(List.of("node-1", "node-2"));
+
+            assertThat(choices(balancer)).doesNotContain(4);
+        }
+    }
+
+    @Test
+    void aChainKeepsItsKindsWhenItGivesUpAPreference() {
+        ServiceInstanceListSupplier chain = zone(all());
+        List<Class<?>> before = new SupplierChain(() -> chain).kinds();
+        Balancer balancer = new Balancer(chain);
+        balancer.hosts.killed.addAll(List.of("node-1", "node-2"));
+
+        assertThat(choices(balancer)).containsOnly(3, 4);
+        assertThat(new SupplierChain(() -> chain).kinds()).isEqualTo(before);
     }
 
     @Test
