@@ -29,6 +29,8 @@ final class AgentDefaults implements ApplicationListener<ApplicationEnvironmentP
             "spring.main.keep-alive", true,
             "logging.level.root", "warn",
             "logging.level.io.gossip", "info",
+            // Its level DEBUG prints the headers of each request, with the password.
+            "logging.level.sun.net.www.protocol.http.HttpURLConnection", "info",
             "logging.pattern.console", "%d{yyyy-MM-dd'T'HH:mm:ss.SSSXXX} %-5level %msg%n%ex",
             "server.port", 7980,
             // Others can reach this server, so nothing on it may change the cluster.

@@ -44,6 +44,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
+import org.springframework.boot.logging.LogLevel;
+import org.springframework.boot.logging.LoggingSystem;
 import org.springframework.boot.ssl.SslBundles;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
@@ -201,6 +203,30 @@ class SeveralClustersIT {
     }
 
     @Test
+    void theDebugLogOfTheHttpClientNeverShowsThePassword(CapturedOutput log) {
+        agent("west", exports(0, "billing"), List.of("agent.export.password=sesame"));
+        try {
+            agent(
+                    "east",
+                    imports("west", 0),
+                    List.of("agent.imports.west.password=sesame", "--logging.level.sun.net=debug"));
+
+            soon().until(() ->
+                    !members.get("east").catalog().instances("billing-west").isEmpty());
+            assertThat(log.getAll()).doesNotContain("Authorization");
+        } finally {
+            LoggingSystem.get(getClass().getClassLoader()).setLogLevel("sun.net", LogLevel.INFO);
+        }
+    }
+
+    @Test
+    void anExporterWarnsOfAnInstanceOnLoopback(CapturedOutput log) {
+        exporter(0);
+
+        soon().until(() -> log.getAll().contains("An exported instance of billing has a loopback address"));
+    }
+
+    @Test
     void anExportNeverStartsWithoutAWayToRecogniseImporters() {
         assertThatExceptionOfType(RuntimeException.class)
                 .isThrownBy(() -> agent("west", exports(0, "billing"), List.of("agent.export.ssl-bundle=key")))
@@ -290,7 +316,7 @@ class SeveralClustersIT {
                 .toList();
     }
 
-    /** @param settings without "gossip."; a later one replaces an earlier one */
+    /** @param settings without "gossip.", or with "--" before another property; a later one replaces an earlier one */
     @SafeVarargs
     private ConfigurableApplicationContext agent(String cluster, List<String>... settings) {
         Map<String, String> options = new HashMap<>(Map.of(
@@ -314,7 +340,7 @@ class SeveralClustersIT {
         for (List<String> some : settings) {
             some.stream()
                     .map(setting -> setting.split("=", 2))
-                    .forEach(pair -> options.put("gossip." + pair[0], pair[1]));
+                    .forEach(pair -> options.put(("gossip." + pair[0]).replace("gossip.--", ""), pair[1]));
         }
         ConfigurableApplicationContext agent = GossipAgent.application()
                 .run(options.entrySet().stream().map(option -> "--" + option).toArray(String[]::new));

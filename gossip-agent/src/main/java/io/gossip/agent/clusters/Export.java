@@ -42,6 +42,7 @@ final class Export {
     private final LongSupplier nanoTime;
     private long warmingSince;
     private boolean hasMetOthers;
+    private boolean hasSeenAny;
     private boolean warm;
     private @Nullable Long cutOffAt;
 
@@ -74,16 +75,19 @@ final class Export {
             seesAny |= own.stream().anyMatch(not(ServiceInstance::suspected));
         }
         boolean alone = members.stream().filter(Export::answers).limit(2).count() < 2;
-        if (!alone && !hasMetOthers) {
-            hasMetOthers = true;
+        if ((!alone && !hasMetOthers) || (seesAny && !hasSeenAny)) {
             warmingSince = nanoTime.getAsLong();
         }
+        hasMetOthers |= !alone;
+        hasSeenAny |= seesAny;
         if (isCutOff(members, alone)
                 || (alone && !seesAny && (!hasMetOthers || members.stream().anyMatch(Export::isLost)))) {
             return null;
         }
+        // Agents that start together meet each other, perhaps long before the other members find them.
+        Duration warmUp = hasSeenAny ? WARM_UP : CUT_OFF_FOR;
         warm = warm
-                || nanoTime.getAsLong() - warmingSince >= WARM_UP.toNanos()
+                || nanoTime.getAsLong() - warmingSince >= warmUp.toNanos()
                 || (hasMetOthers && services.values().stream().noneMatch(List::isEmpty) && !fetching.getAsBoolean());
         return warm ? services : null;
     }

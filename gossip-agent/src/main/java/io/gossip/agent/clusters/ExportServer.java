@@ -11,6 +11,9 @@ import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -27,6 +30,8 @@ final class ExportServer implements SmartLifecycle {
 
     private static final Logger log = LoggerFactory.getLogger(ExportServer.class);
 
+    private static final Pattern LOOPBACK = Pattern.compile("(?i)localhost|127\\.[0-9.]+|\\[?[0:]+:1]?");
+
     private record Running(WebServer web, ExportServlet servlet, Ticks ticks) {}
 
     private final GossipNode node;
@@ -34,6 +39,7 @@ final class ExportServer implements SmartLifecycle {
     private final boolean hasSeeds;
     private final SslBundles bundles;
     private final Counter refused;
+    private final Set<String> warnedOf = ConcurrentHashMap.newKeySet();
     private volatile @Nullable Running running;
 
     /** What the last export was made of. Both stay the same objects until they change. */
@@ -94,8 +100,24 @@ final class ExportServer implements SmartLifecycle {
             Map<String, List<Export.Entry>> services =
                     node.serf().self().status() == MemberStatus.ALIVE ? export.of(members, catalog) : null;
             servlet.publish(services);
+            if (services != null) {
+                services.forEach(this::warnOfLoopback);
+            }
             seenMembers = members;
             seenCatalog = services == null ? null : catalog;
+        }
+    }
+
+    /** A gateway may be on loopback, if each caller has a proxy beside it. */
+    private void warnOfLoopback(String service, List<Export.Entry> entries) {
+        if (!settings.gateways().containsKey(service)
+                && entries.stream()
+                        .anyMatch(entry -> LOOPBACK.matcher(entry.host()).matches())
+                && warnedOf.add(service)) {
+            log.warn(
+                    "An exported instance of {} has a loopback address, so callers on other machines would call themselves. Set"
+                            + " gossip.registration.host on that instance",
+                    service);
         }
     }
 

@@ -6,7 +6,6 @@ import io.gossip.spring.boot.internal.ServiceSettings;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -14,12 +13,12 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.StreamSupport;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.context.properties.source.ConfigurationPropertySources;
+import org.springframework.boot.context.properties.source.MapConfigurationPropertySource;
 import org.springframework.core.env.Environment;
 import org.springframework.core.env.SystemEnvironmentPropertySource;
 
@@ -41,21 +40,19 @@ record ImportSettings(
     /** Kubernetes may set other variables with the prefix. */
     private static final Pattern PROPERTY = Pattern.compile("(?i)(.+)\\.(urls|services|password)(\\.\\d+)?");
 
+    private static final Pattern INDEX = Pattern.compile("\\.\\d+$");
+
     static List<ImportSettings> of(Environment environment) {
         Binder binder = Binder.get(environment);
-        rejectAlikeNames(environment);
         List<ImportSettings> imports = new ArrayList<>();
-        // An environment variable spells us-west as us.west or uswest, and adds to the same import.
-        properties(binder).keySet().stream()
-                .map(PROPERTY::matcher)
-                .filter(Matcher::matches)
-                .map(ImportSettings::nameIn)
-                .sorted(Comparator.comparing(String::length).reversed())
-                .forEach(name -> {
-                    if (imports.stream().noneMatch(known -> ServiceSettings.areAlike(known.name, name))) {
-                        imports.add(of(binder, name));
-                    }
-                });
+        // A variable spells us-west as us.west or uswest. It adds to the import of a file, and does not rename it.
+        for (boolean variables : List.of(false, true)) {
+            for (String name : names(environment, variables)) {
+                if (imports.stream().noneMatch(known -> ServiceSettings.areAlike(known.name, name))) {
+                    imports.add(of(binder, name));
+                }
+            }
+        }
         Set<String> names = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
         imports.forEach(one -> one.services.forEach(service -> {
             if (!names.add(one.localName(service))) {
@@ -74,7 +71,7 @@ record ImportSettings(
                     PREFIX, "named '" + name + "'", "named with letters, digits and '-', such as us-west");
         }
         String prefix = PREFIX + "." + name + ".";
-        List<String> texts = Values.list(binder, prefix + "urls");
+        List<String> texts = Values.list(inAnySpelling(binder, name, "urls"), prefix + "urls");
         if (texts.stream().anyMatch(text -> text.contains("@"))) {
             throw invalidUrls(prefix, "a URL with a user"); // a comma may have split its password
         }
@@ -82,17 +79,29 @@ record ImportSettings(
         if (urls.isEmpty()) {
             throw invalidUrls(prefix, "missing");
         }
-        List<String> services = Values.services(binder, prefix + "services");
+        List<String> services = Values.services(inAnySpelling(binder, name, "services"), prefix + "services");
         if (services.isEmpty()) {
             throw new ConfigurationException(prefix + "services", "missing", "the names of the services to import");
         }
-        // Spring Boot alone finds a variable just if it spells both hyphens of us-west.ssl-bundle in the same way.
-        String bundle = properties(binder).entrySet().stream()
-                .filter(property -> ServiceSettings.areAlike(property.getKey(), name + ".ssl-bundle"))
-                .map(property -> Http.unquoted(property.getValue()))
+        String bundle = Values.text(inAnySpelling(binder, name, "ssl-bundle"), prefix + "ssl-bundle");
+        String password = Values.password(inAnySpelling(binder, name, "password"), prefix + "password");
+        return new ImportSettings(name, urls, services, bundle, password);
+    }
+
+    /**
+     * A binder for one setting of an import. Spring Boot alone finds a variable just if it spells all hyphens of
+     * us-west.ssl-bundle in the same way.
+     */
+    private static Binder inAnySpelling(Binder binder, String name, String setting) {
+        String key = name + "." + setting;
+        return properties(binder).entrySet().stream()
+                .filter(property -> ServiceSettings.areAlike(
+                        INDEX.matcher(property.getKey()).replaceFirst(""), key))
                 .findFirst()
-                .orElse("");
-        return new ImportSettings(name, urls, services, bundle, Values.password(binder, prefix + "password"));
+                .filter(property -> !INDEX.matcher(property.getKey()).find())
+                .map(property ->
+                        new Binder(new MapConfigurationPropertySource(Map.of(PREFIX + "." + key, property.getValue()))))
+                .orElse(binder);
     }
 
     /** By their names after the prefix, from the source with the highest precedence to that with the lowest. */
@@ -104,31 +113,37 @@ record ImportSettings(
         return property.group(1).replace('.', '-').toLowerCase(Locale.ROOT);
     }
 
-    /**
-     * Spring Boot takes eu-1 and eu1 for one name, and would mix two such imports. A variable may still spell the name of a file's
-     * import in its own way.
-     */
-    private static void rejectAlikeNames(Environment environment) {
-        var variablesAndOthers = StreamSupport.stream(
+    /** The names of imports in the environment variables or in all other sources, the longest first. */
+    private static List<String> names(Environment environment, boolean variables) {
+        Binder binder = new Binder(StreamSupport.stream(
                         ConfigurationPropertySources.get(environment).spliterator(), false)
-                .collect(Collectors.partitioningBy(
-                        source -> source.getUnderlyingSource() instanceof SystemEnvironmentPropertySource));
-        for (var sources : variablesAndOthers.values()) {
-            Map<String, String> names = new HashMap<>();
-            properties(new Binder(sources)).keySet().stream()
-                    .map(PROPERTY::matcher)
-                    .filter(property -> property.matches() && property.group(2).equalsIgnoreCase("urls"))
-                    .map(ImportSettings::nameIn)
-                    .sorted()
-                    .forEach(name -> {
-                        String other = names.putIfAbsent(name.replaceAll("[-_]", ""), name);
-                        if (other != null && !other.equals(name)) {
-                            throw new ConfigurationException(
-                                    PREFIX,
-                                    "named '" + other + "' and '" + name + "'",
-                                    "named so that the imports differ in a letter or digit");
-                        }
-                    });
+                .filter(source -> variables == source.getUnderlyingSource() instanceof SystemEnvironmentPropertySource)
+                .toList());
+        List<Matcher> properties = properties(binder).keySet().stream()
+                .map(PROPERTY::matcher)
+                .filter(Matcher::matches)
+                .toList();
+        rejectAlike(properties.stream()
+                .filter(property -> property.group(2).equalsIgnoreCase("urls"))
+                .map(ImportSettings::nameIn)
+                .toList());
+        return properties.stream()
+                .map(ImportSettings::nameIn)
+                .sorted(Comparator.comparing(String::length).reversed())
+                .toList();
+    }
+
+    /** Spring Boot takes eu-1 and eu1 for one name, and would mix two such imports. */
+    private static void rejectAlike(List<String> names) {
+        for (String name : names) {
+            for (String other : names) {
+                if (name.compareTo(other) < 0 && ServiceSettings.areAlike(name, other)) {
+                    throw new ConfigurationException(
+                            PREFIX,
+                            "named '" + name + "' and '" + other + "'",
+                            "named so that the imports differ in a letter or digit");
+                }
+            }
         }
     }
 

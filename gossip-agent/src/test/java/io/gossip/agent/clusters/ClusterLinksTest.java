@@ -67,6 +67,18 @@ class ClusterLinksTest {
                 .containsExactly("new");
     }
 
+    @ParameterizedTest
+    @CsvSource({"eu-west-1, EU_WEST1", "eu-west-1, EUWEST_1", "euwest1, EU_WEST_1"})
+    void variablesInAnySpellingChangeAnImportButNotItsName(String name, String variable) {
+        set("imports." + name + ".urls[0]=https://a;imports." + name + ".services=billing");
+        String prefix = "GOSSIP_AGENT_IMPORTS_" + variable;
+        variables(Map.of(prefix + "_URLS", "https://b", prefix + "_SERVICES", "stock", prefix + "_PASSWORD", "secret"));
+
+        assertThat(ImportSettings.of(environment))
+                .containsExactly(new ImportSettings(
+                        name, List.of(URI.create("https://b/v1/services")), List.of("stock"), "", "secret"));
+    }
+
     @Test
     void twoImportsWhoseNamesDifferJustInPunctuationAreRejected() {
         set("imports.eu-1.urls=https://a;imports.eu-1.services=billing");
@@ -95,7 +107,7 @@ class ClusterLinksTest {
 
         assertThat(ImportSettings.of(environment))
                 .extracting(ImportSettings::name)
-                .containsExactly("us-west", "east");
+                .containsExactlyInAnyOrder("us-west", "east");
     }
 
     @Test

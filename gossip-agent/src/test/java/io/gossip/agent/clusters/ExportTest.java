@@ -121,6 +121,29 @@ class ExportTest {
     }
 
     @Test
+    void agentsThatHaveMetJustEachOtherWaitForAnInstanceButNotForever() {
+        Member other = alive("other", "gossip-agent");
+        assertThat(of(other)).isNull();
+        nanos += Export.CUT_OFF_FOR.toNanos() - 1;
+        assertThat(of(other)).isNull();
+
+        nanos++;
+
+        assertThat(of(other)).containsEntry("billing", List.of());
+    }
+
+    @Test
+    void anAgentThatMeetsTheFirstInstanceLateStillWaitsForTheOtherServices() {
+        export = exportOf(Map.of(), "billing", "stock");
+        Member other = alive("other", "gossip-agent");
+        assertThat(of(other)).isNull();
+        nanos += Duration.ofMinutes(1).toNanos();
+
+        assertThat(of(other, alive("a", "billing"))).isNull();
+        assertThat(of(other, alive("a", "billing"), alive("b", "stock"))).isNotNull();
+    }
+
+    @Test
     void aGatewayStandsForTheInstancesWhileThereAreAny() {
         export = exportOf(Map.of("billing", URI.create("https://gate.west")), "billing");
 
