@@ -1,5 +1,6 @@
 package io.gossip.agent;
 
+import io.gossip.internal.Loopback;
 import io.gossip.runtime.ConfigurationException;
 import io.gossip.runtime.Printable;
 import io.gossip.wire.Address;
@@ -31,7 +32,8 @@ record Check(URI uri, String host, int port) {
     private static final Pattern FORM =
             Pattern.compile("(https?|tcp)://(?:([\\w.-]+)|\\[([\\p{XDigit}:.]+)])(?::(\\d{1,5}))?([/?].*)?");
 
-    private static final Pattern LOOPBACK = Pattern.compile("(?i)localhost|127\\.[\\d.]+|[0:]+1?|0\\.0\\.0\\.0");
+    /** A connection to the wildcard address reaches this machine. */
+    private static final Pattern WILDCARD = Pattern.compile("[0:]+|0\\.0\\.0\\.0");
 
     static Check parse(String text) {
         Matcher parts = FORM.matcher(text);
@@ -70,7 +72,7 @@ record Check(URI uri, String host, int port) {
     }
 
     boolean isOnThisMachine() {
-        return LOOPBACK.matcher(host).matches();
+        return Loopback.is(host) || WILDCARD.matcher(host).matches();
     }
 
     /** Blocks, and returns why the check has failed, if it has. */

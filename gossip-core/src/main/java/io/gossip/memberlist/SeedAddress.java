@@ -1,5 +1,6 @@
 package io.gossip.memberlist;
 
+import io.gossip.internal.Loopback;
 import io.gossip.runtime.ConfigurationException;
 import io.gossip.runtime.Printable;
 import io.gossip.transport.IpLiteral;
@@ -72,8 +73,7 @@ public record SeedAddress(@Nullable String name, String host, int port) {
      * @return true for {@code localhost} and loopback addresses
      */
     public boolean isLoopback() {
-        return host.equalsIgnoreCase("localhost")
-                || (IpLiteral.isLiteral(host) && (host.startsWith("127.") || host.equals("::1")));
+        return Loopback.is(host);
     }
 
     private static boolean isIpv4OrName(String host) {

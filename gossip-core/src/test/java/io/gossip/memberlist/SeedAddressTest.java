@@ -97,6 +97,8 @@ class SeedAddressTest {
         "127.0.0.1, true",
         "127.1.2.3:80, true",
         "[::1]:80, true",
+        "[0:0:0:0:0:0:0:1]:80, true",
+        "[1::1]:80, false",
         "127.example, false",
         "localhost.example, false",
         "10.0.0.7, false",

@@ -3,6 +3,7 @@ package io.gossip.agent.clusters;
 import io.gossip.GossipNode;
 import io.gossip.agent.internal.WebServers;
 import io.gossip.discovery.Catalog;
+import io.gossip.internal.Loopback;
 import io.gossip.runtime.ConfigurationException;
 import io.gossip.serf.Member;
 import io.gossip.serf.MemberStatus;
@@ -13,7 +14,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -29,8 +29,6 @@ import org.springframework.context.SmartLifecycle;
 final class ExportServer implements SmartLifecycle {
 
     private static final Logger log = LoggerFactory.getLogger(ExportServer.class);
-
-    private static final Pattern LOOPBACK = Pattern.compile("(?i)localhost|127\\.[0-9.]+|\\[?[0:]+:1]?");
 
     private record Running(WebServer web, ExportServlet servlet, Ticks ticks) {}
 
@@ -110,10 +108,10 @@ final class ExportServer implements SmartLifecycle {
 
     /** A gateway may be on loopback, if each caller has a proxy beside it. */
     private void warnOfLoopback(String service, List<Export.Entry> entries) {
-        if (!settings.gateways().containsKey(service)
-                && entries.stream()
-                        .anyMatch(entry -> LOOPBACK.matcher(entry.host()).matches())
-                && warnedOf.add(service)) {
+        if (!warnedOf.contains(service)
+                && !settings.gateways().containsKey(service)
+                && entries.stream().map(Export.Entry::host).anyMatch(Loopback::is)) {
+            warnedOf.add(service);
             log.warn(
                     "An exported instance of {} has a loopback address, so callers on other machines would call themselves. Set"
                             + " gossip.registration.host on that instance",

@@ -1,5 +1,6 @@
 package io.gossip.spring.boot.loadbalancer.internal;
 
+import io.gossip.internal.Loopback;
 import io.gossip.runtime.DaemonThreadFactory;
 import java.io.IOException;
 import java.net.ConnectException;
@@ -11,7 +12,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
-import java.util.regex.Pattern;
 
 /**
  * Finds out whether an instance accepts connections, by opening one and closing it without sending anything. The
@@ -35,8 +35,6 @@ public final class ConnectionTests {
 
     private static final int TIMEOUT_MILLIS = 500;
 
-    private static final Pattern LOOPBACK = Pattern.compile("(?i)localhost|127\\.[0-9.]+|\\[[0:]+:1]");
-
     /** Has at most one task for each instance. */
     private final Executor threads = DaemonThreadFactory.executor("gossip-connection-test", 8, Integer.MAX_VALUE);
 
@@ -56,7 +54,7 @@ public final class ConnectionTests {
      * @return completes normally within half a second; shared, so it must not be cancelled
      */
     public CompletableFuture<Result> test(InstanceAddress address) {
-        if (loopbackOnly && !LOOPBACK.matcher(address.host()).matches()) {
+        if (loopbackOnly && !Loopback.is(address.host())) {
             return CompletableFuture.completedFuture(Result.UNKNOWN);
         }
         CompletableFuture<Result> test = new CompletableFuture<>();
