@@ -39,7 +39,8 @@ final class InjectedClients {
 
     /**
      * The reactive clients that have no blocking twin, which Spring Cloud LoadBalancer would use without the starter. Twins are named
-     * like {@code ConsulDiscoveryClient} and {@code ConsulReactiveDiscoveryClient}. A registry with other names is just asked twice.
+     * like {@code discovery.ConsulDiscoveryClient} and {@code discovery.reactive.ConsulReactiveDiscoveryClient}, or share their package. A
+     * registry with other names is just asked twice.
      */
     private static List<ReactiveDiscoveryClient> reactiveOnly(ApplicationContext context) {
         if (!(context.getBeanProvider(ReactiveDiscoveryClient.class).getIfUnique()
@@ -52,15 +53,16 @@ final class InjectedClients {
                         ? composite.getDiscoveryClients()
                         : List.of();
         return reactive.getDiscoveryClients().stream()
-                .filter(client -> blocking.stream().noneMatch(twin -> areTwins(client, twin)))
+                .filter(client ->
+                        blocking.stream().map(InjectedClients::registryOf).noneMatch(registryOf(client)::equals))
                 .toList();
     }
 
-    private static boolean areTwins(ReactiveDiscoveryClient reactive, DiscoveryClient blocking) {
-        String name = ClassUtils.getUserClass(reactive).getSimpleName();
-        return name.contains("Reactive")
-                && name.replace("Reactive", "")
-                        .equals(ClassUtils.getUserClass(blocking).getSimpleName());
+    private static String registryOf(Object client) {
+        return ClassUtils.getUserClass(client)
+                .getName()
+                .replace(".reactive.", ".")
+                .replace("Reactive", "");
     }
 
     /** The client that a test has replaced. If it has replaced both, the reactive one, which Spring Cloud prefers. */

@@ -103,9 +103,12 @@ public final class Registries {
 
     /** These registries and further ones. */
     Registries with(List<OtherRegistry> further, Supplier<List<Member>> everyMember) {
+        if (further.isEmpty()) {
+            return this;
+        }
         List<OtherRegistry> all =
                 Stream.of(before, beside, after, further).flatMap(List::stream).toList();
-        return further.isEmpty() ? this : new Registries(members, everyMember, all, failsOver);
+        return new Registries(members, everyMember, all, failsOver);
     }
 
     /**

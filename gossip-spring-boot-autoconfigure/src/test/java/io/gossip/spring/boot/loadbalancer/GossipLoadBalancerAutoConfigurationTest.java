@@ -268,6 +268,16 @@ class GossipLoadBalancerAutoConfigurationTest {
     }
 
     @Test
+    void anUnrelatedBlockingClientWithAMatchingNameDoesNotHideAReactiveOne() {
+        class OwnClient extends ConsulDiscoveryClient {}
+        runner.withConfiguration(AutoConfigurations.of(ReactiveCompositeDiscoveryClientAutoConfiguration.class))
+                .withBean(OwnClient.class, OwnClient::new)
+                .withBean(OwnReactiveClient.class)
+                .run(context ->
+                        assertThat(port(chooseReactively(context, "legacy"))).isEqualTo(81));
+    }
+
+    @Test
     void callsInAFailoverDoNotAskAnotherRegistryEachTime() {
         List<String> asked = new CopyOnWriteArrayList<>();
         runner.withConfiguration(AutoConfigurations.of(
