@@ -86,8 +86,9 @@ final class CallResults implements LoadBalancerLifecycle<Object, Object, Service
             connectivity.answered(instance);
             outcome = Outcome.ofHttpStatus(status(call.getClientResponse()));
         } else {
-            connectionFailed(instance, CallFailure.of(call.getThrowable()));
-            outcome = outcomeOf(call.getThrowable());
+            CallFailure failure = CallFailure.of(call.getThrowable());
+            connectionFailed(instance, failure);
+            outcome = outcomeOf(call.getThrowable(), failure);
         }
         Attempts attempts = Attempts.of(request);
         if (outcome != Outcome.SUCCEEDED
@@ -120,8 +121,8 @@ final class CallResults implements LoadBalancerLifecycle<Object, Object, Service
      * A filter of the application may have made any exception of a server error, so one of an unknown type counts as a
      * failure. If it has another cause, it hits all instances alike, and speaks against none.
      */
-    private static Outcome outcomeOf(@Nullable Throwable thrown) {
-        if (CallFailure.of(thrown) == CallFailure.REFUSED || CallFailure.lacksAToken(thrown)) {
+    private static Outcome outcomeOf(@Nullable Throwable thrown, CallFailure failure) {
+        if (failure == CallFailure.REFUSED || CallFailure.lacksAToken(thrown)) {
             return Outcome.UNSENT;
         }
         int status = status(thrown);

@@ -85,7 +85,7 @@ final class Accounts {
     void moved(Trouble kind, CalledInstance from, CalledInstance to, double lost, double share, long now) {
         double saved = share * Math.max(0, lost * lost * lost - usual.lossOf(to));
         // The few trials of an unhealthy instance may have missed the rejected requests by chance.
-        int errors = kind == Trouble.UNHEALTHY && from.rejections.size() < Long.SIZE ? 4 : 1;
+        int errors = kind == Trouble.UNHEALTHY && !from.rejections.isFull() ? 4 : 1;
         double rejected =
                 to.rejections.lately(-1) - Math.max(from.rejections.lately(errors), from.rejections.usually(0));
         if (of(kind).add(saved - 2 * Math.max(0, rejected))) {

@@ -95,7 +95,7 @@ final class CalledInstance {
      */
     void compareWith(CalledInstance other) {
         compared = unanswered == 0
-                && rejections.size() < Long.SIZE
+                && !rejections.isFull()
                 && other.rejections.lately(-1) > rejections.lately(0) + Evidence.NEGLIGIBLE;
     }
 

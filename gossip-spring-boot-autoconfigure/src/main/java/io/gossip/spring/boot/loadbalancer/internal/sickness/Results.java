@@ -24,6 +24,11 @@ final class Results {
         return Math.min(calls, Long.SIZE);
     }
 
+    /** Whether there have been 64 calls, so that more would not make {@link #lately} more certain. */
+    boolean isFull() {
+        return calls >= Long.SIZE;
+    }
+
     int badAmongLast(int last) {
         return Long.bitCount(bits << (Long.SIZE - last));
     }

@@ -109,6 +109,22 @@ class FailoverLoadBalancerTest {
     }
 
     @Test
+    void aCallIsAnsweredWithAnyNumberOfRefusingInstancesAndStaysIfItCanTestThemAll() {
+        for (int refusing = 0; refusing <= 40; refusing++) {
+            for (String method : List.of("GET", "POST")) {
+                Caller caller = new Caller(states("REFUSING ".repeat(refusing) + "WELL"), states("WELL"), true, true);
+
+                int answered = caller.call(method);
+
+                assertThat(answered).as("%s, %d refuse", method, refusing).isNotEqualTo(FAILED);
+                if (refusing < RankingLoadBalancer.MOST_TESTS) {
+                    assertThat(answered).as("%s, %d refuse", method, refusing).isEqualTo(refusing + 1);
+                }
+            }
+        }
+    }
+
+    @Test
     void errorsAreNeverAReasonToFailOverEvenIfTheApplicationRetries() {
         Caller caller = new Caller(states("WELL KILLED"), states("WELL"), true, true);
         Attempts attempts = new Attempts("GET");
