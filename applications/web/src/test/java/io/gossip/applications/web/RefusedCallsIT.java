@@ -1,8 +1,15 @@
 package io.gossip.applications.web;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
+import io.micrometer.observation.Observation;
+import io.micrometer.observation.ObservationHandler;
+import io.micrometer.observation.ObservationRegistry;
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -84,6 +91,44 @@ class RefusedCallsIT {
             failed += Cluster.post(application, "/stock/cups", "7").statusCode() >= 500 ? 1 : 0;
         }
         assertThat(failed).isEqualTo(CALLS / 2);
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void leavesNoObservationOpen(Caller caller) throws Exception {
+        ConfigurableApplicationContext application = caller.start(cluster);
+        Cluster.awaitInventories(application, 2);
+        OpenObservations observations = new OpenObservations();
+        application.getBean(ObservationRegistry.class).observationConfig().observationHandler(observations);
+
+        for (int call = 0; call < CALLS; call++) {
+            assertThat(Cluster.get(application, "/stock/cups").body()).isEqualTo("42 cups");
+        }
+
+        assertThat(observations.started).hasValueGreaterThanOrEqualTo(CALLS);
+        await().untilAsserted(() -> assertThat(observations.open).isEmpty());
+    }
+
+    private static final class OpenObservations implements ObservationHandler<Observation.Context> {
+
+        final AtomicInteger started = new AtomicInteger();
+        final Set<Observation.Context> open = ConcurrentHashMap.newKeySet();
+
+        @Override
+        public boolean supportsContext(Observation.Context context) {
+            return true;
+        }
+
+        @Override
+        public void onStart(Observation.Context context) {
+            started.incrementAndGet();
+            open.add(context);
+        }
+
+        @Override
+        public void onStop(Observation.Context context) {
+            open.remove(context);
+        }
     }
 
     enum Caller {

@@ -1,13 +1,17 @@
 package io.gossip.spring.boot.loadbalancer.retry;
 
+import static org.springframework.cloud.gateway.support.ServerWebExchangeUtils.GATEWAY_OBSERVATION_ATTR;
 import static org.springframework.cloud.gateway.support.ServerWebExchangeUtils.GATEWAY_REQUEST_URL_ATTR;
 import static org.springframework.cloud.gateway.support.ServerWebExchangeUtils.GATEWAY_SCHEME_PREFIX_ATTR;
 
 import io.gossip.spring.boot.internal.Outcome;
 import io.gossip.spring.boot.loadbalancer.CallFailure;
 import io.gossip.spring.boot.loadbalancer.internal.Attempts;
+import io.micrometer.observation.Observation;
 import java.net.URI;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
+import org.jspecify.annotations.Nullable;
 import org.springframework.cloud.gateway.filter.GatewayFilterChain;
 import org.springframework.cloud.gateway.filter.GlobalFilter;
 import org.springframework.cloud.gateway.filter.NettyWriteResponseFilter;
@@ -57,12 +61,22 @@ final class RetryGatewayFilter implements GlobalFilter, Ordered {
                         Attempts.ATTRIBUTE,
                         name -> Attempts.onAnyThread(
                                 exchange.getRequest().getMethod().name()));
+        AtomicReference<@Nullable Throwable> lastFailure = new AtomicReference<>();
         return calls.repeat(
                 attempts, () -> !read.get() && !exchange.getResponse().isCommitted(), Mono.defer(() -> {
+                    endObservation(exchange, lastFailure.get());
                     exchange.getAttributes().put(GATEWAY_REQUEST_URL_ATTR, url);
                     ServerWebExchangeUtils.removeAlreadyRouted(exchange);
-                    return chain.filter(watched);
+                    return chain.filter(watched).doOnError(lastFailure::set);
                 }));
+    }
+
+    /** The gateway starts an observation for each attempt, but stops just that of the last one. */
+    private static void endObservation(ServerWebExchange exchange, @Nullable Throwable failure) {
+        if (failure != null
+                && exchange.getAttributes().remove(GATEWAY_OBSERVATION_ATTR) instanceof Observation observation) {
+            observation.error(failure).stop();
+        }
     }
 
     /** Runs around the filter that copies the body of the answer, which is after the load balancer has finished. */
