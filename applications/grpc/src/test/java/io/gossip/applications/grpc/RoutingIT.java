@@ -12,6 +12,7 @@ import io.grpc.ClientInterceptors;
 import io.grpc.Grpc;
 import io.grpc.InsecureChannelCredentials;
 import io.grpc.ManagedChannel;
+import io.grpc.ManagedChannelBuilder;
 import io.grpc.Metadata;
 import io.grpc.Server;
 import io.grpc.ServerCall;
@@ -48,6 +49,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.annotation.Bean;
+import org.springframework.grpc.client.GrpcChannelBuilderCustomizer;
 import org.springframework.grpc.client.GrpcChannelFactory;
 import org.springframework.mock.env.MockEnvironment;
 
@@ -70,7 +73,7 @@ class RoutingIT {
 
     @BeforeAll
     static void start() {
-        shop = new SpringApplicationBuilder(ShopApplication.class)
+        shop = new SpringApplicationBuilder(ShopApplication.class, OwnPolicy.class)
                 .web(WebApplicationType.NONE)
                 .run(
                         "--gossip.bind-port=0",
@@ -79,6 +82,8 @@ class RoutingIT {
                         "--gossip.loadbalancer.zone-overload=1.5",
                         "--gossip.loadbalancer.key-headers.billing=Customer",
                         "--gossip.loadbalancer.fallbacks.stock=billing",
+                        "--billing.address=gossip:///billing",
+                        "--spring.grpc.client.channel.customized.target=gossip:///billing",
                         "--spring.grpc.client.channel.first.target=gossip:///billing",
                         "--spring.grpc.client.channel.first.default.loadBalancingPolicy=pick_first");
         node = shop.getBean(GossipNode.class);
@@ -179,8 +184,41 @@ class RoutingIT {
     }
 
     @Test
-    void aPolicyThatTheApplicationHasChosenStays() {
-        ManagedChannel first = shop.getBean(GrpcChannelFactory.class).createChannel("first");
+    void aTargetInAPlaceholderFollowsTheKeysToo() {
+        ManagedChannel named = shop.getBean(GrpcChannelFactory.class).createChannel("${billing.address}");
+        try {
+            assertThat(answersByKey(named)).isEqualTo(owners());
+        } finally {
+            named.shutdownNow();
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"round_robin", "pick_first", "gossip"})
+    void aChannelCallsAnUnhealthyInstanceWhileAllOthersRefuse(String policy) throws IOException {
+        ManagedChannel channel = Grpc.newChannelBuilder("gossip:///billing", InsecureChannelCredentials.create())
+                .defaultLoadBalancingPolicy(policy)
+                .build();
+        try {
+            instances.get("b2").offer(false);
+            soon().until(() -> Set.of("a1", "a2", "b1").containsAll(answers(channel, 40)));
+
+            Stream.of("a1", "a2", "b1")
+                    .forEach(name -> instances.get(name).server.shutdownNow());
+            soon().untilAsserted(() -> assertThat(answers(channel, 10)).containsOnly("b2"));
+
+            Instance back = instances.get("a1");
+            back.server = back.listen(Integer.parseInt(back.port));
+            soon().untilAsserted(() -> assertThat(answers(channel, 10)).containsOnly("a1"));
+        } finally {
+            channel.shutdownNow();
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"first", "customized"})
+    void aPolicyThatTheApplicationHasChosenStays(String name) {
+        ManagedChannel first = shop.getBean(GrpcChannelFactory.class).createChannel(name);
         try {
             assertThat(Set.copyOf(answersByKey(first))).hasSize(1);
         } finally {
@@ -263,6 +301,18 @@ class RoutingIT {
                     ClientInterceptors.intercept(channel, MetadataUtils.newAttachHeadersInterceptor(metadata)));
         } catch (StatusRuntimeException failure) {
             return String.valueOf(failure.getStatus().getDescription());
+        }
+    }
+
+    static class OwnPolicy {
+
+        @Bean
+        <T extends ManagedChannelBuilder<T>> GrpcChannelBuilderCustomizer<T> ownPolicy() {
+            return (target, channel) -> {
+                if (target.equals("customized")) {
+                    channel.defaultLoadBalancingPolicy("pick_first");
+                }
+            };
         }
     }
 

@@ -107,6 +107,15 @@ final class ChannelInstances {
                 .withUnwell(any -> service.isDrained(any) || resting.contains(InstanceAddress.of(any)))
                 .best(all);
         spreading = spreads();
+        return choiceOf(chosen);
+    }
+
+    /** The choice that leaves it to gRPC to find an instance that accepts connections. */
+    Choice chooseAll() {
+        return choiceOf(all);
+    }
+
+    private Choice choiceOf(List<ServiceInstance> chosen) {
         List<ServiceInstance> owners = keyHeader == null ? List.of() : all;
         return new Choice(
                 chosen,

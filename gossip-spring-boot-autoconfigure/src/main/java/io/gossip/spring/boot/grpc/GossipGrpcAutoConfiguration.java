@@ -9,7 +9,6 @@ import io.gossip.spring.boot.discovery.GossipDiscoveryClient;
 import io.gossip.spring.boot.internal.ServedCalls;
 import io.gossip.spring.boot.internal.SpringTests;
 import io.gossip.spring.boot.loadbalancer.internal.ConnectionTests;
-import io.gossip.spring.boot.loadbalancer.internal.Failover;
 import io.gossip.spring.boot.loadbalancer.internal.Failovers;
 import io.gossip.spring.boot.loadbalancer.internal.RoutingConfiguration;
 import io.gossip.spring.boot.loadbalancer.internal.ZonesByService;
@@ -19,7 +18,6 @@ import io.gossip.spring.boot.registry.GossipServiceRegistryAutoConfiguration;
 import io.grpc.ManagedChannelBuilder;
 import io.grpc.NameResolverProvider;
 import io.grpc.ServerBuilder;
-import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
@@ -34,6 +32,8 @@ import org.springframework.cloud.client.discovery.DiscoveryClient;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
+import org.springframework.core.Ordered;
+import org.springframework.core.annotation.Order;
 import org.springframework.core.env.Environment;
 import org.springframework.grpc.client.GrpcChannelBuilderCustomizer;
 import org.springframework.grpc.server.ServerBuilderCustomizer;
@@ -68,19 +68,14 @@ public final class GossipGrpcAutoConfiguration {
                         return zones.getObject()
                                 .of(service, () -> node.self().tags().get("zone"));
                     },
-                    service -> fallback(failovers.getObject().of(service), beans),
+                    service -> failovers.getObject().of(service),
+                    () -> new ChannelReach(new ConnectionTests(SpringTests.isTest(beans))::test),
                     member -> {
                         if (properties.getObject().loadbalancer().learnFromCalls()) {
                             serf.getObject().probeNow(member);
                         }
                     },
                     System::nanoTime);
-        }
-
-        private static @Nullable ChannelFailover fallback(@Nullable Failover failover, BeanFactory beans) {
-            return failover == null
-                    ? null
-                    : new ChannelFailover(failover, new ConnectionTests(SpringTests.isTest(beans))::test);
         }
     }
 
@@ -90,15 +85,18 @@ public final class GossipGrpcAutoConfiguration {
     @ConditionalOnDiscoveryEnabled
     static class SpringGrpcClient {
 
+        /** Runs first, so that a policy which the application sets in a customizer of its own stays. */
         @Bean
+        @Order(Ordered.HIGHEST_PRECEDENCE)
         <T extends ManagedChannelBuilder<T>> GrpcChannelBuilderCustomizer<T> gossipChannelBuilderCustomizer(
                 GossipNameResolverProvider provider, GossipProperties properties, Environment environment) {
             return (target, channel) -> {
                 channel.setNameResolverArg(GossipNameResolverProvider.OWNER, provider);
                 // A target is either the name of a channel in Spring Boot's properties, or an address, which gets the
                 // settings of the channel "default".
-                String named = target.contains(":") ? "default" : target;
-                String address = target.contains(":") ? target : setting(environment, named, "target", target);
+                String resolved = environment.resolvePlaceholders(target);
+                String named = resolved.contains(":") ? "default" : target;
+                String address = resolved.contains(":") ? resolved : setting(environment, named, "target", target);
                 String policy = setting(environment, named, "default.load-balancing-policy", "round_robin");
                 if (provider.isRouted(address) && policy.equals("round_robin")) {
                     channel.defaultLoadBalancingPolicy(RoutingPolicy.NAME);

@@ -52,7 +52,7 @@ final class GossipNameResolver extends NameResolver {
      */
     static final int MOST_PROBES = 10;
 
-    /** How often the resolver looks whether an instance that it has left out is due for a trial. */
+    /** How often the resolver looks whether an instance that it has left out is due for a trial, or a better one accepts connections. */
     private static final int TRIAL_CHECK_SECONDS = 1;
 
     /**
@@ -98,6 +98,7 @@ final class GossipNameResolver extends NameResolver {
     private final String service;
     private final DiscoveryClient client;
     private final ChannelInstances instances;
+    private final ChannelReach reach;
     private final @Nullable ChannelFailover fallback;
     private final Consumer<String> probe;
     private final SynchronizationContext channel;
@@ -110,6 +111,7 @@ final class GossipNameResolver extends NameResolver {
     private @Nullable Listener2 listener;
     private long asked;
     private long answered;
+    private boolean testing;
 
     /** The addresses or routes that gRPC was last given, or the reason why there are none; null if it needs an answer. */
     private @Nullable Object reported;
@@ -127,6 +129,7 @@ final class GossipNameResolver extends NameResolver {
      * @param service the name of the service, as registered
      * @param client looks up the instances
      * @param instances chooses among them
+     * @param reach tests them
      * @param fallback null if the service has none
      * @param probe probes the member with the given name
      * @param args the channel's threads, and the results of its calls if they are recorded
@@ -137,7 +140,8 @@ final class GossipNameResolver extends NameResolver {
             String service,
             DiscoveryClient client,
             ChannelInstances instances,
-            @Nullable ChannelFailover fallback,
+            ChannelReach reach,
+            @Nullable Failover fallback,
             Consumer<String> probe,
             Args args,
             Consumer<GossipNameResolver> whenShutDown) {
@@ -145,7 +149,8 @@ final class GossipNameResolver extends NameResolver {
         this.service = service;
         this.client = client;
         this.instances = instances;
-        this.fallback = fallback;
+        this.reach = reach;
+        this.fallback = fallback == null ? null : new ChannelFailover(fallback, reach);
         this.probe = probe;
         this.args = args;
         this.channel = args.getSynchronizationContext();
@@ -177,9 +182,7 @@ final class GossipNameResolver extends NameResolver {
     @Override
     public void refresh() {
         reported = null;
-        if (fallback != null) {
-            fallback.lostConnection();
-        }
+        reach.lostConnection();
         List<String> suspects = given.stream()
                 .filter(GossipServiceInstance.class::isInstance)
                 .map(instance -> ((GossipServiceInstance) instance).member())
@@ -253,16 +256,48 @@ final class GossipNameResolver extends NameResolver {
         }
     }
 
-    /** Does not repeat the same addresses, because gRPC's outlier detection then forgets what it has counted. */
+    /** gRPC cannot turn to an instance that is left out, so a choice counts only if one of its instances accepts connections. */
     private void choose() {
-        ChannelInstances.Choice choice = instances.choose();
+        ChannelInstances.Choice best = instances.choose();
+        if (!best.leavesOutSome() || reach.hasReachedAny(best.instances())) {
+            give(best);
+        } else if (!testing) {
+            testing = true;
+            var unused = Failover.anyAccepts(best.instances().stream(), reach::test)
+                    .thenAccept(accepts -> channel.execute(() -> tested(best, accepts)));
+        }
+    }
+
+    /** Gives gRPC an answer even if the test is outdated, since instances may change faster than tests end. */
+    private void tested(ChannelInstances.Choice tested, boolean accepts) {
+        testing = false;
+        ChannelInstances.Choice best = instances.choose();
+        give(accepts ? best : instances.chooseAll());
+        if (listener == null) {
+            return;
+        }
+        if (accepts || !best.instances().equals(tested.instances())) {
+            choose();
+        } else {
+            chooseLater();
+        }
+    }
+
+    private void chooseLater() {
+        if (trial == null || !trial.isPending()) {
+            trial = channel.schedule(
+                    this::choose, TRIAL_CHECK_SECONDS, TimeUnit.SECONDS, args.getScheduledExecutorService());
+        }
+    }
+
+    /** Does not repeat the same addresses, because gRPC's outlier detection then forgets what it has counted. */
+    private void give(ChannelInstances.Choice choice) {
         if (listener == null || choice.instances().isEmpty()) {
             return;
         }
         given = choice.instances();
-        if (choice.leavesOutSome() && calls != null && (trial == null || !trial.isPending())) {
-            trial = channel.schedule(
-                    this::choose, TRIAL_CHECK_SECONDS, TimeUnit.SECONDS, args.getScheduledExecutorService());
+        if (choice.leavesOutSome() && calls != null) {
+            chooseLater();
         }
         Object news = instances.isRouted() ? choice.routes() : choice.addresses();
         if (!news.equals(reported)) {

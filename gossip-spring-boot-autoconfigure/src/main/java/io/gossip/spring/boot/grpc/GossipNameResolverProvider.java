@@ -3,6 +3,7 @@ package io.gossip.spring.boot.grpc;
 import io.gossip.spring.boot.GossipProperties;
 import io.gossip.spring.boot.internal.ReportsChangedEvent;
 import io.gossip.spring.boot.loadbalancer.internal.BalancedService;
+import io.gossip.spring.boot.loadbalancer.internal.Failover;
 import io.gossip.spring.boot.loadbalancer.internal.Zones;
 import io.grpc.LoadBalancerProvider;
 import io.grpc.LoadBalancerRegistry;
@@ -48,7 +49,8 @@ final class GossipNameResolverProvider extends NameResolverProvider
     private final Supplier<DiscoveryClient> client;
     private final Supplier<GossipProperties.Loadbalancer> settings;
     private final Function<String, Zones> zones;
-    private final Function<String, @Nullable ChannelFailover> fallbacks;
+    private final Function<String, @Nullable Failover> fallbacks;
+    private final Supplier<ChannelReach> reach;
     private final LoadBalancerProvider policy = new RoutingPolicy.Provider();
     private final LongSupplier nanoTime;
     private final Consumer<String> probe;
@@ -61,6 +63,7 @@ final class GossipNameResolverProvider extends NameResolverProvider
      * @param settings what to avoid; evaluated for each channel
      * @param zones finds the zones of a service by its name in the log
      * @param fallbacks finds the fallback of a service by the same name
+     * @param reach creates the connection tests of a channel
      * @param probe probes the member with the given name, because it may be the one that has refused a connection
      * @param nanoTime the clock
      */
@@ -68,13 +71,15 @@ final class GossipNameResolverProvider extends NameResolverProvider
             Supplier<DiscoveryClient> client,
             Supplier<GossipProperties.Loadbalancer> settings,
             Function<String, Zones> zones,
-            Function<String, @Nullable ChannelFailover> fallbacks,
+            Function<String, @Nullable Failover> fallbacks,
+            Supplier<ChannelReach> reach,
             Consumer<String> probe,
             LongSupplier nanoTime) {
         this.client = SingletonSupplier.of(client);
         this.settings = settings;
         this.zones = zones;
         this.fallbacks = fallbacks;
+        this.reach = reach;
         this.nanoTime = nanoTime;
         this.probe = probe;
     }
@@ -107,6 +112,7 @@ final class GossipNameResolverProvider extends NameResolverProvider
                 service,
                 client.get(),
                 instancesOf(service),
+                reach.get(),
                 fallbacks.apply(service + BalancedService.GRPC),
                 probe,
                 args,

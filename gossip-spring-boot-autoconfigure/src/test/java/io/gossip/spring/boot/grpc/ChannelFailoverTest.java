@@ -21,11 +21,12 @@ class ChannelFailoverTest {
     private final Map<String, Result> results = new HashMap<>();
     private final List<String> tested = new ArrayList<>();
 
+    private final ChannelReach reach = new ChannelReach(address -> {
+        tested.add(address.host());
+        return CompletableFuture.completedFuture(results.getOrDefault(address.host(), Result.ACCEPTED));
+    });
     private final ChannelFailover rule = new ChannelFailover(
-            new Failover("billing", "billing-west", new Loadbalancer(true, true, true), () -> 0), address -> {
-                tested.add(address.host());
-                return CompletableFuture.completedFuture(results.getOrDefault(address.host(), Result.ACCEPTED));
-            });
+            new Failover("billing", "billing-west", new Loadbalancer(true, true, true), () -> 0), reach);
 
     @Test
     void testsAgainOnlyAfterALostConnectionOrAChange() {
@@ -34,7 +35,7 @@ class ChannelFailoverTest {
         assertThat(failsOver(instance("a", true))).isFalse();
         assertThat(tested).containsExactly("a");
 
-        rule.lostConnection();
+        reach.lostConnection();
         assertThat(failsOver(instance("a", true))).isTrue();
         assertThat(failsOver(instance("a", true), instance("b", true))).isFalse();
         assertThat(failsOver(instance("a", true), instance("b", false))).isTrue();

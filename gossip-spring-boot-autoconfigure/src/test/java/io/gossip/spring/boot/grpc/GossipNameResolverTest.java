@@ -32,7 +32,9 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
@@ -56,7 +58,15 @@ class GossipNameResolverTest {
     private final Deque<Runnable> blocking = new ArrayDeque<>();
     private final List<StatusOr<List<EquivalentAddressGroup>>> answers = new ArrayList<>();
 
-    private ChannelFailover fallback;
+    private Failover fallback;
+
+    /** The results of connection tests by host; other hosts accept. */
+    private final Map<String, Result> hosts = new HashMap<>();
+
+    private final List<String> tested = new ArrayList<>();
+
+    /** Ends the connection tests. */
+    private Executor network = Runnable::run;
 
     private long now;
     private final ChannelCalls calls = new ChannelCalls();
@@ -68,7 +78,7 @@ class GossipNameResolverTest {
     private final Deque<Runnable> timers = new ArrayDeque<>();
 
     private final GossipNameResolverProvider provider = new GossipNameResolverProvider(
-            Services::new, () -> settings, this::noZones, any -> fallback, probed::add, () -> now);
+            Services::new, () -> settings, this::noZones, any -> fallback, this::reach, probed::add, () -> now);
 
     @Test
     void returnsOnlyInstancesWithAValidGrpcPort() {
@@ -291,23 +301,105 @@ class GossipNameResolverTest {
 
     @Test
     void failsOverFromAnUnhealthyInstanceOnceTheFallbackAcceptsConnections() {
-        Set<String> refusing = new HashSet<>(Set.of("10.1.0.1"));
-        fallback = new ChannelFailover(
-                new Failover("billing", "billing-west", settings, () -> now),
-                address -> CompletableFuture.completedFuture(
-                        refusing.contains(address.host()) ? Result.REFUSED : Result.ACCEPTED));
+        hosts.put("10.1.0.1", Result.REFUSED);
+        fallback = new Failover("billing", "billing-west", settings, () -> now);
         instances = List.of(reporting(1, "gossip-unhealthy"));
         startWithResults();
         assertThat(addresses()).containsExactly("10.0.0.1:9090");
 
-        refusing.clear();
+        hosts.clear();
         pass(1_000);
         runBlocking();
 
         assertThat(addresses()).containsExactly("10.1.0.1:9090");
     }
 
-    private void startWithResults() {
+    /** The plain alternative gives gRPC all addresses, and so reaches any instance that accepts connections. */
+    @Test
+    void aChannelAlwaysGetsAnInstanceThatAcceptsConnectionsAndAHealthyOneIfItCan() {
+        for (int seed = 0; seed < 200; seed++) {
+            SplittableRandom random = new SplittableRandom(seed);
+            int count = random.nextInt(2, 5);
+            List<ServiceInstance> all = new ArrayList<>(
+                    IntStream.range(0, count).mapToObj(this::member).toList());
+            Deque<Runnable> tests = new ArrayDeque<>();
+            network = tests::add;
+            hosts.clear();
+            timers.clear();
+            instances = List.copyOf(all);
+            NameResolver resolver = startWithResults();
+            for (int step = 0; step < 30; step++) {
+                int number = random.nextInt(count);
+                if (random.nextBoolean()) {
+                    all.set(number, random.nextBoolean() ? member(number) : reporting(number, SelfReport.UNHEALTHY));
+                    instances = List.copyOf(all);
+                    heartbeat();
+                } else {
+                    hosts.put("10.0.0." + number, List.of(Result.values()).get(random.nextInt(Result.values().length)));
+                    refreshIfAConnectionFails(resolver);
+                }
+                if (random.nextBoolean()) {
+                    continue; // the next change overtakes the tests
+                }
+                runAll(tests);
+                refreshIfAConnectionFails(resolver);
+                runAll(tests);
+                pass(1_000);
+                runAll(tests);
+
+                String situation = "seed %d, step %d: %s, %s".formatted(seed, step, all, hosts);
+                List<ServiceInstance> accepting =
+                        all.stream().filter(any -> accepts(any.getHost())).toList();
+                List<ServiceInstance> called = accepting.stream()
+                        .filter(any -> addresses().contains(any.getHost() + ":9090"))
+                        .toList();
+                assertThat(called.isEmpty()).as(situation).isEqualTo(accepting.isEmpty());
+                if (2 * all.stream().filter(SelfReport::isUnhealthy).count() <= count
+                        && !accepting.stream().allMatch(SelfReport::isUnhealthy)) {
+                    assertThat(called).as(situation).noneMatch(SelfReport::isUnhealthy);
+                }
+            }
+            resolver.shutdown();
+        }
+    }
+
+    @Test
+    void testsConnectionsOnlyIfItLeavesOutAnInstanceAndAgainAfterALoss() {
+        instances = List.of(member(1), member(2));
+        NameResolver resolver = startWithResults();
+        assertThat(tested).isEmpty();
+
+        instances = List.of(member(1), reporting(2, SelfReport.UNHEALTHY));
+        heartbeat();
+        pass(10_000);
+        assertThat(tested).containsExactly("10.0.0.1");
+
+        resolver.refresh();
+        runBlocking();
+        assertThat(tested).hasSize(2);
+    }
+
+    /** As gRPC does, for the addresses that it has. */
+    private void refreshIfAConnectionFails(NameResolver resolver) {
+        if (!addresses().stream().allMatch(address -> accepts(address.replace(":9090", "")))) {
+            resolver.refresh();
+            runBlocking();
+        }
+    }
+
+    private boolean accepts(String host) {
+        return hosts.getOrDefault(host, Result.ACCEPTED) == Result.ACCEPTED;
+    }
+
+    private ChannelReach reach() {
+        return new ChannelReach(address -> {
+            tested.add(address.host());
+            Result result = hosts.getOrDefault(address.host(), Result.ACCEPTED);
+            return CompletableFuture.supplyAsync(() -> result, network);
+        });
+    }
+
+    private NameResolver startWithResults() {
         ScheduledExecutorService scheduler = mock();
         when(scheduler.schedule(any(Runnable.class), anyLong(), any())).thenAnswer(call -> {
             timers.add(call.getArgument(0));
@@ -316,8 +408,10 @@ class GossipNameResolverTest {
         NameResolver.Args args = args().setArg(ChannelCalls.KEY, calls)
                 .setScheduledExecutorService(scheduler)
                 .build();
-        provider.newNameResolver(URI.create("gossip:///billing"), args).start(new Answers());
+        NameResolver resolver = provider.newNameResolver(URI.create("gossip:///billing"), args);
+        resolver.start(new Answers());
         runBlocking();
+        return resolver;
     }
 
     /** Calls the current addresses in turn, and counts the calls by the number of their instance. */
@@ -508,6 +602,7 @@ class GossipNameResolverTest {
                 () -> settings,
                 this::noZones,
                 any -> null,
+                this::reach,
                 probed::add,
                 () -> now);
 
@@ -548,8 +643,12 @@ class GossipNameResolverTest {
     }
 
     private void runBlocking() {
-        while (!blocking.isEmpty()) {
-            blocking.remove().run();
+        runAll(blocking);
+    }
+
+    private static void runAll(Deque<Runnable> tasks) {
+        while (!tasks.isEmpty()) {
+            tasks.remove().run();
         }
     }
 
