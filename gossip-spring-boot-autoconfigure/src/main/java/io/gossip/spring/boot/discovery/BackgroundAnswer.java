@@ -3,7 +3,9 @@ package io.gossip.spring.boot.discovery;
 import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executor;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -13,7 +15,8 @@ import org.jspecify.annotations.Nullable;
  * The cached answer to one query of a registry that may be slow or down. It is refreshed in the background while
  * callers ask for it.
  *
- * <p>Callers wait only if there is no recent answer. If the registry hangs or fails, its last answer is kept.
+ * <p>Callers wait only if there is no recent answer. If the registry hangs or fails, its last answer is kept until
+ * a later query succeeds.
  */
 final class BackgroundAnswer<T> {
 
@@ -26,9 +29,31 @@ final class BackgroundAnswer<T> {
     /** How long callers wait for a newer answer, counted from the query. */
     private static final Duration NEWER_WITHIN = Duration.ofSeconds(1);
 
+    /** A query that takes this long has failed, as in Spring Cloud LoadBalancer. A client without a timeout may never end it. */
+    static final Duration GIVEN_UP_AFTER = Duration.ofSeconds(30);
+
     private record Answer<T>(T value, long nanos, boolean failed) {}
 
-    private record Question(long nanos, CountDownLatch answered) {}
+    private final class Question {
+
+        final long nanos;
+        final CountDownLatch answered = new CountDownLatch(1);
+        final FutureTask<?> task = new FutureTask<>(() -> answer(this), null);
+        private final AtomicBoolean ended = new AtomicBoolean();
+
+        Question(long nanos) {
+            this.nanos = nanos;
+        }
+
+        /** Does nothing the second time, so that a late answer does not replace that of a newer query. */
+        void end(T value, boolean failed) {
+            if (ended.compareAndSet(false, true)) {
+                last = new Answer<>(value, nanoTime.getAsLong(), failed);
+                pending.set(null);
+                answered.countDown();
+            }
+        }
+    }
 
     private final Supplier<T> asking;
     private final Executor executor;
@@ -96,25 +121,25 @@ final class BackgroundAnswer<T> {
         while (true) {
             Question asked = pending.get();
             if (asked != null) {
+                if (now - asked.nanos >= GIVEN_UP_AFTER.toNanos()) {
+                    asked.end(last.value, true);
+                    asked.task.cancel(true);
+                }
                 return asked;
             }
-            Question question = new Question(now, new CountDownLatch(1));
+            Question question = new Question(now);
             if (pending.compareAndSet(null, question)) {
-                executor.execute(() -> answer(question));
+                executor.execute(question.task);
                 return question;
             }
         }
     }
 
     private void answer(Question question) {
-        Answer<T> before = last;
         try {
-            last = new Answer<>(asking.get(), nanoTime.getAsLong(), false);
-        } catch (RuntimeException | LinkageError e) {
-            last = new Answer<>(before.value, nanoTime.getAsLong(), true);
+            question.end(asking.get(), false);
         } finally {
-            pending.set(null);
-            question.answered.countDown();
+            question.end(last.value, true); // counts only after an exception, which the task keeps to itself
         }
     }
 }

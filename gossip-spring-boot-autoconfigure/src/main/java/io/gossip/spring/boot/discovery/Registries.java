@@ -48,8 +48,8 @@ public final class Registries {
     /** Maximum time to wait for another registry if the cluster has instances of the service. */
     private static final Duration WITH_INSTANCES = Duration.ofSeconds(1);
 
-    /** Maximum time to wait if the cluster has none; the same as in Spring Cloud LoadBalancer. */
-    private static final Duration WITHOUT_INSTANCES = Duration.ofSeconds(30);
+    /** Maximum time to wait if the cluster has none. */
+    private static final Duration WITHOUT_INSTANCES = BackgroundAnswer.GIVEN_UP_AFTER;
 
     private record Union(
             List<ServiceInstance> own,

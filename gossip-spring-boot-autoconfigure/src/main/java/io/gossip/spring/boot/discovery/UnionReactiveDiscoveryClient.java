@@ -3,6 +3,7 @@ package io.gossip.spring.boot.discovery;
 import io.gossip.internal.Internal;
 import io.gossip.serf.Member;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -120,12 +121,19 @@ public class UnionReactiveDiscoveryClient extends ReactiveCompositeDiscoveryClie
 
         @Override
         public List<ServiceInstance> getInstances(String serviceId) {
-            return client.getInstances(serviceId).collectList().toFuture().join();
+            return all(client.getInstances(serviceId));
         }
 
         @Override
         public List<String> getServices() {
-            return client.getServices().collectList().toFuture().join();
+            return all(client.getServices());
+        }
+
+        /** An interrupt cancels the query. Reactor does not allow {@code block} on its own threads, even for a registry in memory. */
+        private static <T> List<T> all(Flux<T> answer) {
+            return Schedulers.isInNonBlockingThread()
+                    ? answer.collectList().toFuture().join()
+                    : Objects.requireNonNull(answer.collectList().block());
         }
 
         @Override

@@ -17,6 +17,8 @@ class BackgroundAnswerTest {
     private final Queue<Runnable> background = new ArrayDeque<>();
     private long now = Long.MAX_VALUE - 5; // System.nanoTime() may overflow
     private String said = "a";
+    private Runnable whileAsking = () -> {};
+    private boolean interrupted;
 
     private final BackgroundAnswer<String> answer =
             new BackgroundAnswer<>(this::ask, "nothing", background::add, () -> now);
@@ -25,7 +27,9 @@ class BackgroundAnswerTest {
         if (said.isEmpty()) {
             throw new IllegalStateException("down");
         }
-        return said;
+        String value = said;
+        whileAsking.run();
+        return value;
     }
 
     @Test
@@ -59,17 +63,41 @@ class BackgroundAnswerTest {
         assertThat(get()).isNull();
         pass(PATIENCE);
         assertThat(get()).isEqualTo("nothing");
-        pass(Duration.ofMinutes(1));
+        pass(Duration.ofSeconds(20));
         assertThat(get()).isEqualTo("nothing");
         runBackground(1);
         assertThat(get()).isEqualTo("a");
     }
 
     @Test
+    void asksAgainIfAQueryNeverEndsAndIgnoresItsLateAnswer() {
+        get();
+        runBackground(1);
+        pass(BackgroundAnswer.REFRESHED_AFTER);
+        get();
+        said = "late";
+        whileAsking = () -> {
+            whileAsking = () -> {};
+            said = "b";
+            pass(BackgroundAnswer.GIVEN_UP_AFTER);
+            assertThat(get()).isEqualTo("a");
+            interrupted = Thread.interrupted();
+            pass(BackgroundAnswer.REFRESHED_AFTER);
+            assertThat(get()).isEqualTo("a");
+            runBackground(1);
+        };
+
+        background.remove().run();
+
+        assertThat(get()).isEqualTo("b");
+        assertThat(interrupted).isTrue();
+    }
+
+    @Test
     void waitsLongerForTheFirstAnswerThanForANewerOne() {
-        assertThat(answer.get(Duration.ofHours(1), false)).isNull();
-        pass(Duration.ofMinutes(59));
-        assertThat(answer.get(Duration.ofHours(1), false)).isNull();
+        assertThat(answer.get(Duration.ofSeconds(30), false)).isNull();
+        pass(Duration.ofSeconds(29));
+        assertThat(answer.get(Duration.ofSeconds(30), false)).isNull();
         runBackground(1);
 
         pass(BackgroundAnswer.OUTDATED_AFTER);

@@ -1,6 +1,9 @@
 package io.gossip.spring.boot.discovery;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatRuntimeException;
+import static org.mockito.Mockito.mock;
+import static org.mockito.Mockito.when;
 
 import io.gossip.discovery.ServiceCatalog;
 import io.gossip.serf.Member;
@@ -11,10 +14,14 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.springframework.cloud.client.DefaultServiceInstance;
 import org.springframework.cloud.client.ServiceInstance;
 import org.springframework.cloud.client.discovery.DiscoveryClient;
+import org.springframework.cloud.client.discovery.ReactiveDiscoveryClient;
+import reactor.core.publisher.Flux;
 
 class RegistriesTest {
 
@@ -130,6 +137,23 @@ class RegistriesTest {
 
         now += BackgroundAnswer.REFRESHED_AFTER.toNanos();
         assertThat(uris(registries)).hasSize(1);
+    }
+
+    @Test
+    @Timeout(value = 30, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+    void anInterruptCancelsTheQueryOfAReactiveClient() {
+        AtomicBoolean cancelled = new AtomicBoolean();
+        ReactiveDiscoveryClient hanging = mock();
+        when(hanging.getInstances("billing"))
+                .thenReturn(Flux.<ServiceInstance>never()
+                        .doOnSubscribe(any -> Thread.currentThread().interrupt())
+                        .doOnCancel(() -> cancelled.set(true)));
+
+        assertThatRuntimeException()
+                .isThrownBy(() -> new UnionReactiveDiscoveryClient.Blocking(hanging).getInstances("billing"));
+
+        assertThat(Thread.interrupted()).isTrue();
+        assertThat(cancelled).isTrue();
     }
 
     @Test
