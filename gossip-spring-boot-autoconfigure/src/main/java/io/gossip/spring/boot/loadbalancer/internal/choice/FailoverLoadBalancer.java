@@ -1,5 +1,6 @@
 package io.gossip.spring.boot.loadbalancer.internal.choice;
 
+import io.gossip.runtime.Printable;
 import io.gossip.spring.boot.loadbalancer.internal.Attempts;
 import io.gossip.spring.boot.loadbalancer.internal.ConnectionTests.Result;
 import io.gossip.spring.boot.loadbalancer.internal.Connectivity;
@@ -19,6 +20,8 @@ import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.springframework.cloud.client.ServiceInstance;
 import org.springframework.cloud.client.loadbalancer.Request;
 import org.springframework.cloud.client.loadbalancer.Response;
@@ -33,6 +36,8 @@ import reactor.core.publisher.Mono;
  */
 @SuppressWarnings("rawtypes") // as Spring Cloud declares Request
 final class FailoverLoadBalancer implements ReactorServiceInstanceLoadBalancer {
+
+    private static final Logger log = LoggerFactory.getLogger(FailoverLoadBalancer.class);
 
     private static final long TEST_AGAIN_AFTER = Duration.ofSeconds(1).toNanos();
     private static final long TEST_HOLDS_FOR = Duration.ofMinutes(1).toNanos();
@@ -63,6 +68,7 @@ final class FailoverLoadBalancer implements ReactorServiceInstanceLoadBalancer {
     private final Retests ownRetests;
     private final Retests otherRetests;
     private final AtomicBoolean prepared = new AtomicBoolean();
+    private final AtomicBoolean warned = new AtomicBoolean();
     private volatile @Nullable Reach reach;
     private volatile long slowLookupAt;
 
@@ -95,10 +101,21 @@ final class FailoverLoadBalancer implements ReactorServiceInstanceLoadBalancer {
 
     /** An exception concerns just the calls that need the fallback. */
     private Lookup lookUpFallback(Request request) {
+        Flux<List<ServiceInstance>> lists;
         try {
-            return other.lookUp(request);
+            lists = other.lookUp(request).lists();
         } catch (RuntimeException e) {
-            return new Lookup(request, Flux.error(e));
+            lists = Flux.error(e);
+        }
+        return new Lookup(request, lists.doOnError(this::warnOnce));
+    }
+
+    private void warnOnce(Throwable failure) {
+        if (!warned.getAndSet(true)) {
+            log.warn(
+                    "The suppliers of instances of {} have failed. Calls do not fail over to it while they do; this is logged once",
+                    Printable.of(failover.fallback()),
+                    failure);
         }
     }
 

@@ -319,13 +319,20 @@ class FailoverLoadBalancerTest {
     }
 
     @Test
-    void anExceptionOfTheFallbacksSuppliersDoesNotConcernLocalCalls() {
+    void anExceptionOfTheFallbacksSuppliersIsLoggedOnceAndDoesNotConcernLocalCalls() {
         Caller caller = new Caller(states("WELL"), states("WELL"), true, true);
         caller.registryOfFallback = () -> {
             throw new IllegalStateException("no tenant");
         };
+        try (RecordedLog log = new RecordedLog()) {
+            assertThat(caller.call("GET")).isEqualTo(1);
+            caller.hosts.accepting.remove(1);
+            assertThat(caller.call("GET")).isEqualTo(FAILED);
 
-        assertThat(caller.call("GET")).isEqualTo(1);
+            assertThat(log.messages())
+                    .filteredOn(line -> line.contains("inventory-west have failed"))
+                    .hasSize(1);
+        }
     }
 
     private static ServiceInstanceListSupplier preferringAZone(ServiceInstanceListSupplier all) {
