@@ -5,7 +5,6 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executor;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -29,25 +28,40 @@ final class BackgroundAnswer<T> {
     /** How long callers wait for a newer answer, counted from the query. */
     private static final Duration NEWER_WITHIN = Duration.ofSeconds(1);
 
-    /** A query that takes this long has failed, as in Spring Cloud LoadBalancer. A client without a timeout may never end it. */
-    static final Duration GIVEN_UP_AFTER = Duration.ofSeconds(30);
+    /** Spring Cloud LoadBalancer's limit for a query. A client without a timeout may never end one by itself. */
+    static final Duration INTERRUPTED_AFTER = Duration.ofSeconds(30);
 
     private record Answer<T>(T value, long nanos, boolean failed) {}
 
+    /** Stays pending until its thread is free again, so that a query which ignores an interrupt takes no second thread. */
     private final class Question {
 
         final long nanos;
         final CountDownLatch answered = new CountDownLatch(1);
-        final FutureTask<?> task = new FutureTask<>(() -> answer(this), null);
-        private final AtomicBoolean ended = new AtomicBoolean();
+        final FutureTask<?> task = new FutureTask<>(this::answer, null);
+
+        /** Null while the query waits for a thread. */
+        private volatile @Nullable Long runsSince;
 
         Question(long nanos) {
             this.nanos = nanos;
         }
 
-        /** Does nothing the second time, so that a late answer does not replace that of a newer query. */
-        void end(T value, boolean failed) {
-            if (ended.compareAndSet(false, true)) {
+        void interruptIfOverdue(long now) {
+            Long since = runsSince;
+            if (since != null && now - since >= INTERRUPTED_AFTER.toNanos()) {
+                task.cancel(true);
+            }
+        }
+
+        private void answer() {
+            runsSince = nanoTime.getAsLong();
+            T value = last.value;
+            boolean failed = true;
+            try {
+                value = asking.get();
+                failed = false;
+            } finally {
                 last = new Answer<>(value, nanoTime.getAsLong(), failed);
                 pending.set(null);
                 answered.countDown();
@@ -65,7 +79,7 @@ final class BackgroundAnswer<T> {
     /**
      * Creates the cache without querying the registry.
      *
-     * @param asking queries the registry; may block and throw
+     * @param asking queries the registry; may block and throw, and must log its exceptions
      * @param nothing the value until there is an answer
      * @param executor runs the queries
      * @param nanoTime the clock
@@ -121,10 +135,7 @@ final class BackgroundAnswer<T> {
         while (true) {
             Question asked = pending.get();
             if (asked != null) {
-                if (now - asked.nanos >= GIVEN_UP_AFTER.toNanos()) {
-                    asked.end(last.value, true);
-                    asked.task.cancel(true);
-                }
+                asked.interruptIfOverdue(now);
                 return asked;
             }
             Question question = new Question(now);
@@ -132,14 +143,6 @@ final class BackgroundAnswer<T> {
                 executor.execute(question.task);
                 return question;
             }
-        }
-    }
-
-    private void answer(Question question) {
-        try {
-            question.end(asking.get(), false);
-        } finally {
-            question.end(last.value, true); // counts only after an exception, which the task keeps to itself
         }
     }
 }

@@ -134,7 +134,7 @@ final class OtherRegistry {
                 log.info("{} works again", client.description());
             }
             return answer;
-        } catch (RuntimeException | LinkageError e) {
+        } catch (Throwable e) { // a client in Kotlin throws checked exceptions too
             if (!failing) {
                 failing = true;
                 log.warn("{} failed; its last known instances stay in use", client.description(), e);

@@ -49,7 +49,7 @@ public final class Registries {
     private static final Duration WITH_INSTANCES = Duration.ofSeconds(1);
 
     /** Maximum time to wait if the cluster has none. */
-    private static final Duration WITHOUT_INSTANCES = BackgroundAnswer.GIVEN_UP_AFTER;
+    private static final Duration WITHOUT_INSTANCES = BackgroundAnswer.INTERRUPTED_AFTER;
 
     private record Union(
             List<ServiceInstance> own,

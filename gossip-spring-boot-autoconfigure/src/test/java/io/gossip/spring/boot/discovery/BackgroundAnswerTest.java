@@ -18,7 +18,7 @@ class BackgroundAnswerTest {
     private long now = Long.MAX_VALUE - 5; // System.nanoTime() may overflow
     private String said = "a";
     private Runnable whileAsking = () -> {};
-    private boolean interrupted;
+    private int interruptedAfter;
 
     private final BackgroundAnswer<String> answer =
             new BackgroundAnswer<>(this::ask, "nothing", background::add, () -> now);
@@ -70,27 +70,51 @@ class BackgroundAnswerTest {
     }
 
     @Test
-    void asksAgainIfAQueryNeverEndsAndIgnoresItsLateAnswer() {
+    void interruptsAQueryThatRunsTooLongAndKeepsTheLastAnswer() {
         get();
         runBackground(1);
         pass(BackgroundAnswer.REFRESHED_AFTER);
         get();
-        said = "late";
+        pass(Duration.ofMinutes(1));
+        get();
         whileAsking = () -> {
-            whileAsking = () -> {};
-            said = "b";
-            pass(BackgroundAnswer.GIVEN_UP_AFTER);
-            assertThat(get()).isEqualTo("a");
-            interrupted = Thread.interrupted();
-            pass(BackgroundAnswer.REFRESHED_AFTER);
-            assertThat(get()).isEqualTo("a");
-            runBackground(1);
+            for (int second = 1; second <= 60; second++) {
+                pass(Duration.ofSeconds(1));
+                get();
+                if (Thread.interrupted()) {
+                    interruptedAfter = second;
+                    throw new IllegalStateException("interrupted");
+                }
+            }
         };
 
-        background.remove().run();
+        runBackground(1);
 
+        assertThat(interruptedAfter).isEqualTo(30);
+        assertThat(get()).isEqualTo("a");
+        whileAsking = () -> {};
+        said = "b";
+        pass(BackgroundAnswer.REFRESHED_AFTER);
+        get();
+        runBackground(1);
         assertThat(get()).isEqualTo("b");
-        assertThat(interrupted).isTrue();
+    }
+
+    @Test
+    void aQueryThatIgnoresTheInterruptTakesNoSecondThreadAndItsAnswerCounts() {
+        get();
+        whileAsking = () -> {
+            for (int minute = 0; minute < 5; minute++) {
+                pass(Duration.ofMinutes(1));
+                get();
+                boolean unused = Thread.interrupted();
+            }
+        };
+
+        runBackground(1);
+
+        assertThat(background).isEmpty();
+        assertThat(get()).isEqualTo("a");
     }
 
     @Test
