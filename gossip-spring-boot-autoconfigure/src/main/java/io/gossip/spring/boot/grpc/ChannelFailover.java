@@ -32,10 +32,11 @@ final class ChannelFailover {
 
     /** May block for the tests. */
     boolean failsOver(List<ServiceInstance> own, Supplier<List<ServiceInstance>> fallback) {
-        Standing here = reach.hasReachedAny(
-                        own.stream().filter(not(failover::isDoubtful)).toList())
+        List<ServiceInstance> usable =
+                own.stream().filter(not(failover::isDoubtful)).toList();
+        Standing here = reach.knowsAny(usable, result -> result != Result.REFUSED)
                 ? Standing.USABLE
-                : failover.standing(own, any -> reach.test(any).join() == Result.REFUSED);
+                : failover.standing(own, reach::refuses);
         settled = here == Standing.USABLE;
         return switch (here) {
             case USABLE -> false;

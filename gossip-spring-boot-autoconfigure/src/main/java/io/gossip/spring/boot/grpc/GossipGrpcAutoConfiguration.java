@@ -69,7 +69,9 @@ public final class GossipGrpcAutoConfiguration {
                                 .of(service, () -> node.self().tags().get("zone"));
                     },
                     service -> failovers.getObject().of(service),
-                    () -> new ChannelReach(new ConnectionTests(SpringTests.isTest(beans))::test),
+                    () -> ChannelReach.of(
+                            new ConnectionTests(SpringTests.isTest(beans)),
+                            properties.getObject().loadbalancer()),
                     member -> {
                         if (properties.getObject().loadbalancer().learnFromCalls()) {
                             serf.getObject().probeNow(member);

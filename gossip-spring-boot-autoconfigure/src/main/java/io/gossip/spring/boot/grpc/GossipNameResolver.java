@@ -2,6 +2,7 @@ package io.gossip.spring.boot.grpc;
 
 import io.gossip.spring.boot.discovery.GossipServiceInstance;
 import io.gossip.spring.boot.internal.SelfReport;
+import io.gossip.spring.boot.loadbalancer.internal.ConnectionTests.Result;
 import io.gossip.spring.boot.loadbalancer.internal.Failover;
 import io.grpc.Attributes;
 import io.grpc.EquivalentAddressGroup;
@@ -259,11 +260,13 @@ final class GossipNameResolver extends NameResolver {
     /** gRPC cannot turn to an instance that is left out, so a choice counts only if one of its instances accepts connections. */
     private void choose() {
         ChannelInstances.Choice best = instances.choose();
-        if (!best.leavesOutSome() || reach.hasReachedAny(best.instances())) {
+        if (!best.leavesOutSome() || reach.knowsAny(best.instances(), Result.ACCEPTED::equals)) {
             give(best);
         } else if (!testing) {
             testing = true;
-            var unused = Failover.anyAccepts(best.instances().stream(), reach::test)
+            List<ServiceInstance> candidates = new ArrayList<>(best.instances());
+            Collections.shuffle(candidates); // or a few silent instances would hide the others for good
+            var unused = Failover.anyAccepts(candidates.stream(), reach::test)
                     .thenAccept(accepts -> channel.execute(() -> tested(best, accepts)));
         }
     }

@@ -10,6 +10,7 @@ import static org.mockito.Mockito.when;
 import io.gossip.spring.boot.GossipProperties.Loadbalancer;
 import io.gossip.spring.boot.discovery.GossipServiceInstance;
 import io.gossip.spring.boot.internal.SelfReport;
+import io.gossip.spring.boot.loadbalancer.internal.ConnectionTests;
 import io.gossip.spring.boot.loadbalancer.internal.ConnectionTests.Result;
 import io.gossip.spring.boot.loadbalancer.internal.Failover;
 import io.gossip.spring.boot.loadbalancer.internal.Zones;
@@ -39,6 +40,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntFunction;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -68,6 +70,8 @@ class GossipNameResolverTest {
     /** Ends the connection tests. */
     private Executor network = Runnable::run;
 
+    private Supplier<ChannelReach> reaches = this::reach;
+
     private long now;
     private final ChannelCalls calls = new ChannelCalls();
     private final Map<Integer, Status> results = new HashMap<>();
@@ -78,7 +82,13 @@ class GossipNameResolverTest {
     private final Deque<Runnable> timers = new ArrayDeque<>();
 
     private final GossipNameResolverProvider provider = new GossipNameResolverProvider(
-            Services::new, () -> settings, this::noZones, any -> fallback, this::reach, probed::add, () -> now);
+            Services::new,
+            () -> settings,
+            this::noZones,
+            any -> fallback,
+            () -> this.reaches.get(),
+            probed::add,
+            () -> now);
 
     @Test
     void returnsOnlyInstancesWithAValidGrpcPort() {
@@ -379,6 +389,29 @@ class GossipNameResolverTest {
         assertThat(tested).hasSize(2);
     }
 
+    @Test
+    void silentInstancesDoNotHideTheHealthyOnesAfterThem() {
+        instances = IntStream.range(0, 12)
+                .mapToObj(number -> number < 11 ? member(number) : reporting(number, SelfReport.UNHEALTHY))
+                .toList();
+        IntStream.range(0, 4).forEach(number -> hosts.put("10.0.0." + number, Result.UNKNOWN));
+        startWithResults();
+
+        IntStream.range(0, 10).forEach(second -> pass(1_000));
+
+        assertThat(addresses()).hasSize(11).doesNotContain("10.0.0.11:9090");
+    }
+
+    @Test
+    void avoidsUnhealthyInstancesInASpringTestThatMayNotTestTheirHosts() {
+        reaches = () -> ChannelReach.of(new ConnectionTests(true), settings);
+        instances = List.of(member(1), reporting(2, SelfReport.UNHEALTHY));
+
+        start("gossip:///billing");
+
+        assertThat(addresses()).containsExactly("10.0.0.1:9090");
+    }
+
     /** As gRPC does, for the addresses that it has. */
     private void refreshIfAConnectionFails(NameResolver resolver) {
         if (!addresses().stream().allMatch(address -> accepts(address.replace(":9090", "")))) {
@@ -392,11 +425,13 @@ class GossipNameResolverTest {
     }
 
     private ChannelReach reach() {
-        return new ChannelReach(address -> {
-            tested.add(address.host());
-            Result result = hosts.getOrDefault(address.host(), Result.ACCEPTED);
-            return CompletableFuture.supplyAsync(() -> result, network);
-        });
+        return new ChannelReach(
+                address -> {
+                    tested.add(address.host());
+                    Result result = hosts.getOrDefault(address.host(), Result.ACCEPTED);
+                    return CompletableFuture.supplyAsync(() -> result, network);
+                },
+                address -> false);
     }
 
     private NameResolver startWithResults() {

@@ -113,7 +113,7 @@ final class FailoverLoadBalancer implements ReactorServiceInstanceLoadBalancer {
     private void warnOnce(Throwable failure) {
         if (!warned.getAndSet(true)) {
             log.warn(
-                    "The suppliers of instances of {} have failed. Calls do not fail over to it while they do; this is logged once",
+                    "The instance suppliers of {} have failed. Calls cannot fail over to that service until they work again. This is logged once",
                     Printable.of(failover.fallback()),
                     failure);
         }
