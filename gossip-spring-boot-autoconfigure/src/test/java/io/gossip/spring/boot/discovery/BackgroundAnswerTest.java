@@ -169,7 +169,7 @@ class BackgroundAnswerTest {
 
     private void runBackground(int questions) {
         assertThat(background).hasSize(questions);
-        while (!background.isEmpty()) {
+        for (int i = 0; i < questions; i++) {
             background.remove().run();
         }
     }
