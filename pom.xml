@@ -59,6 +59,8 @@
         <errorprone.flags>-XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/target/generated-(test-)?sources/.*</errorprone.flags>
         <!-- Checking the tests too takes two minutes, so it needs -Pall-tests or an empty value. -->
         <errorprone.test.flags>-XepDisableAllChecks</errorprone.test.flags>
+        <!-- Checking the format of a fresh clone takes 45 s, so it needs -Pall-tests or the value "verify". -->
+        <format.phase>none</format.phase>
         <nullaway.flags>-Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true</nullaway.flags>
 
         <!--
@@ -354,7 +356,7 @@
                         </execution>
                     </executions>
                 </plugin>
-                <!-- Checks the format in `verify`; `mvn spotless:apply` repairs it. -->
+                <!-- Checks the format; `mvn spotless:apply` repairs it. -->
                 <plugin>
                     <groupId>com.diffplug.spotless</groupId>
                     <artifactId>spotless-maven-plugin</artifactId>
@@ -390,6 +392,7 @@
                     <executions>
                         <execution>
                             <id>format</id>
+                            <phase>${format.phase}</phase>
                             <goals>
                                 <goal>check</goal>
                             </goals>
@@ -413,12 +416,13 @@
     </build>
 
     <profiles>
-        <!-- Adds the tests tagged as slow, and Error Prone for the sources of tests, as in CI. -->
+        <!-- Adds the tests tagged as slow, Error Prone for the sources of tests, and the check of the format, as in CI. -->
         <profile>
             <id>all-tests</id>
             <properties>
                 <excluded.tests>none</excluded.tests>
                 <errorprone.test.flags />
+                <format.phase>verify</format.phase>
             </properties>
         </profile>
         <!-- For release/cut: sources, POMs without the settings of this build, and none of the checks that CI has made. -->

@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.boot.SpringApplication;
@@ -27,6 +28,7 @@ import org.springframework.http.MediaType;
 import org.springframework.web.client.RestClient;
 
 /** The registration of web applications, checked by calling the announced addresses. */
+@Tag("slow")
 class RegistrationIT {
 
     @Test
