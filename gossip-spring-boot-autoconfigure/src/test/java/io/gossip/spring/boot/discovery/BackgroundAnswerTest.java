@@ -27,9 +27,8 @@ class BackgroundAnswerTest {
         if (said.isEmpty()) {
             throw new IllegalStateException("down");
         }
-        String value = said;
         whileAsking.run();
-        return value;
+        return said;
     }
 
     @Test
@@ -63,7 +62,7 @@ class BackgroundAnswerTest {
         assertThat(get()).isNull();
         pass(PATIENCE);
         assertThat(get()).isEqualTo("nothing");
-        pass(Duration.ofSeconds(20));
+        pass(Duration.ofMinutes(1));
         assertThat(get()).isEqualTo("nothing");
         runBackground(1);
         assertThat(get()).isEqualTo("a");
@@ -119,9 +118,9 @@ class BackgroundAnswerTest {
 
     @Test
     void waitsLongerForTheFirstAnswerThanForANewerOne() {
-        assertThat(answer.get(Duration.ofSeconds(30), false)).isNull();
-        pass(Duration.ofSeconds(29));
-        assertThat(answer.get(Duration.ofSeconds(30), false)).isNull();
+        assertThat(answer.get(Duration.ofHours(1), false)).isNull();
+        pass(Duration.ofMinutes(59));
+        assertThat(answer.get(Duration.ofHours(1), false)).isNull();
         runBackground(1);
 
         pass(BackgroundAnswer.OUTDATED_AFTER);
