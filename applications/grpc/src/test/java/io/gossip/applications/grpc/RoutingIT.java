@@ -28,6 +28,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -69,6 +70,7 @@ class RoutingIT {
     private static final Map<String, GossipNode> members = new TreeMap<>();
 
     private final Map<String, Instance> instances = new TreeMap<>();
+    private final List<ManagedChannel> channels = new ArrayList<>();
     private ManagedChannel billing;
 
     @BeforeAll
@@ -110,12 +112,12 @@ class RoutingIT {
             instances.put(name, new Instance(name));
         }
         soon().until(() -> node.catalog().instances("billing").size() == 4);
-        billing = shop.getBean(GrpcChannelFactory.class).createChannel("billing");
+        billing = fromSpring("billing");
     }
 
     @AfterEach
     void stopInstances() {
-        billing.shutdownNow();
+        channels.forEach(ManagedChannel::shutdownNow);
         instances.values().forEach(Instance::stop);
         soon().until(() -> node.catalog().instances("billing").isEmpty());
     }
@@ -185,71 +187,48 @@ class RoutingIT {
 
     @Test
     void aTargetInAPlaceholderFollowsTheKeysToo() {
-        ManagedChannel named = shop.getBean(GrpcChannelFactory.class).createChannel("${billing.address}");
-        try {
-            assertThat(answersByKey(named)).isEqualTo(owners());
-        } finally {
-            named.shutdownNow();
-        }
+        ManagedChannel named = fromSpring("${billing.address}");
+        assertThat(answersByKey(named)).isEqualTo(owners());
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"round_robin", "pick_first", "gossip"})
     void aChannelCallsAnUnhealthyInstanceWhileAllOthersRefuse(String policy) throws IOException {
-        ManagedChannel channel = Grpc.newChannelBuilder("gossip:///billing", InsecureChannelCredentials.create())
-                .defaultLoadBalancingPolicy(policy)
-                .build();
-        try {
-            instances.get("b2").offer(false);
-            soon().until(() -> Set.of("a1", "a2", "b1").containsAll(answers(channel, 40)));
+        ManagedChannel channel = byHand("gossip:///billing", policy);
+        instances.get("b2").offer(false);
+        soon().until(() -> Set.of("a1", "a2", "b1").containsAll(answers(channel, 40)));
 
-            Stream.of("a1", "a2", "b1")
-                    .forEach(name -> instances.get(name).server.shutdownNow());
-            soon().untilAsserted(() -> assertThat(answers(channel, 10)).containsOnly("b2"));
+        Stream.of("a1", "a2", "b1").forEach(name -> instances.get(name).server.shutdownNow());
+        soon().untilAsserted(() -> assertThat(answers(channel, 10)).containsOnly("b2"));
 
-            Instance back = instances.get("a1");
-            back.server = back.listen(Integer.parseInt(back.port));
-            soon().untilAsserted(() -> assertThat(answers(channel, 10)).containsOnly("a1"));
-        } finally {
-            channel.shutdownNow();
-        }
+        Instance back = instances.get("a1");
+        back.server = back.listen(Integer.parseInt(back.port));
+        soon().untilAsserted(() -> assertThat(answers(channel, 10)).containsOnly("a1"));
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"first", "customized"})
     void aPolicyThatTheApplicationHasChosenStays(String name) {
-        ManagedChannel first = shop.getBean(GrpcChannelFactory.class).createChannel(name);
-        try {
-            assertThat(Set.copyOf(answersByKey(first))).hasSize(1);
-        } finally {
-            first.shutdownNow();
-        }
+        ManagedChannel first = fromSpring(name);
+        assertThat(Set.copyOf(answersByKey(first))).hasSize(1);
     }
 
     @Test
     void aChannelBuiltByHandNamesThePolicyAndSaysWhenNoInstanceIsLeft() {
-        ManagedChannel byHand = Grpc.newChannelBuilder("gossip:///billing", InsecureChannelCredentials.create())
-                .defaultLoadBalancingPolicy("gossip")
-                .build();
-        try {
-            assertThat(answersByKey(byHand)).isEqualTo(owners());
+        ManagedChannel byHand = byHand("gossip:///billing", "gossip");
+        assertThat(answersByKey(byHand)).isEqualTo(owners());
 
-            instances.values().forEach(any -> any.announce(Map.of()));
+        instances.values().forEach(any -> any.announce(Map.of()));
 
-            soon().untilAsserted(() -> assertThatExceptionOfType(StatusRuntimeException.class)
-                    .isThrownBy(() -> Billing.instance(byHand))
-                    .withMessageContaining("No instance of the service 'billing' is known"));
-        } finally {
-            byHand.shutdownNow();
-        }
+        soon().untilAsserted(() -> assertThatExceptionOfType(StatusRuntimeException.class)
+                .isThrownBy(() -> Billing.instance(byHand))
+                .withMessageContaining("No instance of the service 'billing' is known"));
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"round_robin", "pick_first", "gossip"})
     void aChannelFailsOverWhileItsInstanceIsMissingOrRefusesButNotForErrors(String policy) throws IOException {
-        ManagedChannel stock = Grpc.newChannelBuilder("gossip:///stock", InsecureChannelCredentials.create())
-                .defaultLoadBalancingPolicy(policy)
-                .build();
+        ManagedChannel stock = byHand("gossip:///stock", policy);
         try {
             assertThat(answer(stock, "")).isIn(instances.keySet());
 
@@ -302,6 +281,21 @@ class RoutingIT {
         } catch (StatusRuntimeException failure) {
             return String.valueOf(failure.getStatus().getDescription());
         }
+    }
+
+    private ManagedChannel fromSpring(String target) {
+        return closedAfterTheTest(shop.getBean(GrpcChannelFactory.class).createChannel(target));
+    }
+
+    private ManagedChannel byHand(String target, String policy) {
+        return closedAfterTheTest(Grpc.newChannelBuilder(target, InsecureChannelCredentials.create())
+                .defaultLoadBalancingPolicy(policy)
+                .build());
+    }
+
+    private ManagedChannel closedAfterTheTest(ManagedChannel channel) {
+        channels.add(channel);
+        return channel;
     }
 
     static class OwnPolicy {
