@@ -1,9 +1,17 @@
 package io.gossip.applications.kubernetes;
 
+import io.gossip.spring.boot.GossipBuilderCustomizer;
+import java.net.InetAddress;
+import java.net.UnknownHostException;
+import java.time.Duration;
+import java.util.Arrays;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.SpringBootApplication;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
+import org.springframework.context.annotation.Bean;
 import org.springframework.http.ResponseEntity;
+import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestMapping;
@@ -26,9 +34,20 @@ public class WorkApplication {
                 WorkApplication.class, "--spring.application.name=" + args[0], "--spring.profiles.active=" + args[0]);
     }
 
+    @Bean
+    @ConditionalOnProperty("push-pull-interval")
+    static GossipBuilderCustomizer pushPullInterval(@Value("${push-pull-interval}") Duration interval) {
+        return builder -> builder.memberlist(settings -> settings.pushPullInterval(interval));
+    }
+
     @RequestMapping("/work")
     ResponseEntity<String> work() {
         return ResponseEntity.status(status).body(pod);
+    }
+
+    @GetMapping("/seeds")
+    String seeds() throws UnknownHostException {
+        return Arrays.toString(InetAddress.getAllByName("gossip"));
     }
 
     @PostMapping("/status/{next}")

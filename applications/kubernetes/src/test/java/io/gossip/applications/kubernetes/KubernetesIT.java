@@ -197,7 +197,8 @@ class KubernetesIT {
                 "      hostAliases: [{ ip: %s, hostnames: [gossip] }, { ip: %s, hostnames: [gossip] }]\n      containers:"
                         .formatted(remaining.get(0).ip(), address);
         ours.deploy("late", "late", 1, manifest -> change.apply(manifest).replace("      containers:", cached));
-        ours.awaitReady("late", 1);
+        assertThat(ours.awaitReady("late", 1).get(0).get(8080, "/seeds"))
+                .contains(remaining.get(0).ip(), address);
         return successor;
     }
 
@@ -218,11 +219,11 @@ class KubernetesIT {
                 "set",
                 "work",
                 3,
-                manifest -> manifest.replace("kind: Deployment", "kind: StatefulSet")
-                        .replace("  replicas:", "  serviceName: gossip\n  podManagementPolicy: Parallel\n  replicas:")
-                        .replace(
-                                "          env:\n",
-                                "          env:\n            - { name: GOSSIP_NODE_NAME, valueFrom: { fieldRef: { fieldPath: metadata.name } } }\n"));
+                manifest -> withVariable(
+                                manifest,
+                                "name: GOSSIP_NODE_NAME, valueFrom: { fieldRef: { fieldPath: metadata.name } }")
+                        .replace("kind: Deployment", "kind: StatefulSet")
+                        .replace("  replicas:", "  serviceName: gossip\n  podManagementPolicy: Parallel\n  replicas:"));
         shop.kubectl("set selector service/work app=set");
         List<Pod> before = shop.awaitReady("set", 3);
         calls.awaitAnswersOf(before);
@@ -247,8 +248,9 @@ class KubernetesIT {
     @Test
     @Order(10)
     void withoutLabelAndKeyEveryLogWarnsBeforeAndAfterAMerge() {
-        UnaryOperator<String> open =
-                manifest -> manifest.replaceAll(" +- name: GOSSIP_(LABEL|ENCRYPTION_KEY).*\n.*\n", "");
+        // The warning needs a push/pull between the two old pods. With the default interval, that can take minutes.
+        UnaryOperator<String> open = manifest -> withVariable(manifest, "name: PUSH_PULL_INTERVAL, value: 2s")
+                .replaceAll(" +- name: GOSSIP_(LABEL|ENCRYPTION_KEY).*\n.*\n", "");
         try (Namespace one = Namespace.create("one");
                 Namespace two = Namespace.create("two")) {
             one.deploy("work", "work", 2, open);
@@ -295,6 +297,10 @@ class KubernetesIT {
         assertThat(agents.get(0).get(7980, "/actuator/gossip")).contains("\"label\":\"sample\"");
         assertThat(shell("grep ^Uid /proc/" + storefront.pid() + "/status")).contains("10001");
         assertThat(shell("grep ' / ' /proc/" + storefront.pid() + "/mounts")).contains(" ro,");
+    }
+
+    private static String withVariable(String manifest, String fields) {
+        return manifest.replace("          env:\n", "          env:\n            - { " + fields + " }\n");
     }
 
     private Period measure(String situation, Duration least, Runnable action) {
