@@ -9,6 +9,7 @@ import io.gossip.GossipNode;
 import io.gossip.KeyOwners;
 import io.grpc.Channel;
 import io.grpc.ClientInterceptors;
+import io.grpc.ConnectivityState;
 import io.grpc.Grpc;
 import io.grpc.InsecureChannelCredentials;
 import io.grpc.ManagedChannel;
@@ -20,19 +21,24 @@ import io.grpc.ServerCallHandler;
 import io.grpc.ServerInterceptor;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
+import io.grpc.health.v1.HealthCheckResponse.ServingStatus;
 import io.grpc.netty.NettyServerBuilder;
+import io.grpc.protobuf.services.HealthStatusManager;
 import io.grpc.stub.MetadataUtils;
+import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.ServerSocket;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -71,6 +77,7 @@ class RoutingIT {
 
     private final Map<String, Instance> instances = new TreeMap<>();
     private final List<ManagedChannel> channels = new ArrayList<>();
+    private final List<ServerSocket> silent = new ArrayList<>();
     private ManagedChannel billing;
 
     @BeforeAll
@@ -84,6 +91,10 @@ class RoutingIT {
                         "--gossip.loadbalancer.zone-overload=1.5",
                         "--gossip.loadbalancer.key-headers.billing=Customer",
                         "--gossip.loadbalancer.fallbacks.stock=billing",
+                        "--spring.grpc.client.channel.checked-billing.target=gossip:///billing",
+                        "--spring.grpc.client.channel.checked-billing.health.enabled=true",
+                        "--spring.grpc.client.channel.checked-stock.target=gossip:///stock",
+                        "--spring.grpc.client.channel.checked-stock.health.enabled=true",
                         "--billing.address=gossip:///billing",
                         "--spring.grpc.client.channel.customized.target=gossip:///billing",
                         "--spring.grpc.client.channel.first.target=gossip:///billing",
@@ -116,10 +127,14 @@ class RoutingIT {
     }
 
     @AfterEach
-    void stopInstances() {
+    void stopInstances() throws IOException {
+        for (ServerSocket socket : silent) {
+            socket.close();
+        }
         channels.forEach(ManagedChannel::shutdownNow);
         instances.values().forEach(Instance::stop);
-        soon().until(() -> node.catalog().instances("billing").isEmpty());
+        soon().until(() -> node.catalog().instances("billing").isEmpty()
+                && node.catalog().instances("stock").isEmpty());
     }
 
     @Test
@@ -160,11 +175,7 @@ class RoutingIT {
 
     @Test
     void callsWithoutAKeyStayInTheirZoneAsFarAsTheBoundAllowsAndAreCounted() {
-        SimpleMeterRegistry meters = new SimpleMeterRegistry();
-        shop.getBean("gossipCrossZoneMeter", MeterBinder.class).bindTo(meters);
-        var crossing = meters.get("gossip.loadbalancer.crosszone")
-                .tag("target", "billing (gRPC)")
-                .functionCounter();
+        FunctionCounter crossing = crossing();
         soon().until(() -> answers(billing, 40).containsAll(instances.keySet()));
         double before = crossing.count();
 
@@ -229,27 +240,129 @@ class RoutingIT {
     @ValueSource(strings = {"round_robin", "pick_first", "gossip"})
     void aChannelFailsOverWhileItsInstanceIsMissingOrRefusesButNotForErrors(String policy) throws IOException {
         ManagedChannel stock = byHand("gossip:///stock", policy);
-        try {
-            assertThat(answer(stock, "")).isIn(instances.keySet());
+        assertThat(answer(stock, "")).isIn(instances.keySet());
 
-            Instance own = instances.get("a1");
-            own.announce(Map.of("service", "stock", "port", own.port, "gRPC_port", own.port));
-            own.fails = any -> true;
-            soon().until(() -> node.catalog().instances("stock").size() == 1);
-            soon().during(Duration.ofMillis(1_200))
-                    .until(() -> answer(stock, "").equals("a1 failed"));
+        Instance own = instances.get("a1");
+        own.announce(Map.of("service", "stock", "port", own.port, "gRPC_port", own.port));
+        own.fails = any -> true;
+        soon().until(() -> node.catalog().instances("stock").size() == 1);
+        soon().during(Duration.ofMillis(1_200)).until(() -> answer(stock, "").equals("a1 failed"));
 
-            own.server.shutdownNow();
-            soon().until(() -> Set.of("a2", "b1", "b2").containsAll(answers(stock, 10)));
+        own.server.shutdownNow();
+        soon().until(() -> Set.of("a2", "b1", "b2").containsAll(answers(stock, 10)));
 
-            own.fails = any -> false;
-            own.server = own.listen(Integer.parseInt(own.port));
-            soon().untilAsserted(() -> assertThat(answers(stock, 10)).containsOnly("a1"));
-        } finally {
-            stock.shutdownNow();
-            instances.get("a1").stop();
-            soon().until(() -> node.catalog().instances("stock").isEmpty());
+        own.fails = any -> false;
+        own.server = own.listen(Integer.parseInt(own.port));
+        soon().untilAsserted(() -> assertThat(answers(stock, 10)).containsOnly("a1"));
+    }
+
+    @Test
+    void theCallThatWakesAnIdleChannelIsCounted() {
+        FunctionCounter crossing = crossing();
+        double before = crossing.count();
+
+        for (int call = 1; call <= 2; call++) {
+            billing.enterIdle();
+            soon().until(() -> billing.getState(false) == ConnectivityState.IDLE);
+            assertThat(answer(billing, KEYS.get(owners().indexOf("b1")))).isEqualTo("b1");
+            assertThat(crossing.count()).isEqualTo(before + call);
         }
+    }
+
+    @Test
+    void aRetryGoesToTheSubstituteOfItsKey() {
+        Map<String, ?> retry = Map.of(
+                "maxAttempts",
+                2.0,
+                "initialBackoff",
+                "0.001s",
+                "maxBackoff",
+                "0.001s",
+                "backoffMultiplier",
+                1.0,
+                "retryableStatusCodes",
+                List.of("INTERNAL"));
+        ManagedChannel retrying =
+                closedAfterTheTest(Grpc.newChannelBuilder("gossip:///billing", InsecureChannelCredentials.create())
+                        .defaultLoadBalancingPolicy("gossip")
+                        .defaultServiceConfig(Map.of(
+                                "methodConfig", List.of(Map.of("name", List.of(Map.of()), "retryPolicy", retry))))
+                        .build());
+        instances.get("b1").fails = any -> true;
+
+        List<String> answers = answersByKey(retrying);
+
+        assertThat(answers).containsOnly("a1", "a2", "b2");
+        instances.get("b1").offer(false);
+        soon().untilAsserted(() -> assertThat(owners()).isEqualTo(answers));
+    }
+
+    @Test
+    void keysDoNotWaitForeverForAnOwnerThatAcceptsTheConnectionAndStaysSilent() throws Exception {
+        instances.get("b1").fallSilent();
+
+        assertThat(answer(billing, KEYS.get(owners().indexOf("b1")))).isIn("a1", "a2", "b2");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"billing", "stock"})
+    void aCallThatWaitsForSilentInstancesGoesToAnUnhealthyOne(String service) throws Exception {
+        for (String name : List.of("a2", "b1", "b2")) {
+            instances.get(name).fallSilent();
+        }
+        offerUnhealthy("a1", service);
+
+        assertThat(answer(fromSpring("checked-" + service), "")).isEqualTo("a1");
+    }
+
+    /** A plain channel has all addresses of its service, and so always reaches a1. For stock, the others are the fallback. */
+    @ParameterizedTest
+    @ValueSource(strings = {"billing", "stock"})
+    void aChannelCallsAnUnhealthyInstanceJustWhileGrpcCanUseNoBetterOne(String service) {
+        offerUnhealthy("a1", service);
+        ManagedChannel channel = fromSpring("checked-" + service);
+        SplittableRandom random = new SplittableRandom(1);
+        List<String> better = List.of("a2", "b1", "b2");
+
+        for (int step = 0; step < 20; step++) {
+            List<String> serving =
+                    better.stream().filter(any -> random.nextInt(3) == 0).toList();
+            better.forEach(name -> instances
+                    .get(name)
+                    .health
+                    .setStatus("", serving.contains(name) ? ServingStatus.SERVING : ServingStatus.NOT_SERVING));
+
+            soon().alias("step " + step)
+                    .untilAsserted(() ->
+                            assertThat(answers(channel, 20)).isSubsetOf(serving.isEmpty() ? List.of("a1") : serving));
+        }
+    }
+
+    @Test
+    void aChannelRemembersAnUnusableFallbackWhileItIsIdle() {
+        offerUnhealthy("a1", "stock");
+        Stream.of("a2", "b1", "b2").forEach(name -> instances.get(name).health.enterTerminalState());
+        ManagedChannel channel = fromSpring("checked-stock");
+        soon().until(() -> answer(channel, "").equals("a1"));
+
+        channel.enterIdle();
+        soon().until(() -> channel.getState(false) == ConnectivityState.IDLE);
+
+        assertThat(answers(channel, 20)).containsOnly("a1");
+    }
+
+    private void offerUnhealthy(String name, String service) {
+        instances.get(name).offer(service, false);
+        soon().until(() -> node.catalog().instances(service).stream()
+                .anyMatch(any -> "true".equals(any.metadata().get("gossip-unhealthy"))));
+    }
+
+    private static FunctionCounter crossing() {
+        SimpleMeterRegistry meters = new SimpleMeterRegistry();
+        shop.getBean("gossipCrossZoneMeter", MeterBinder.class).bindTo(meters);
+        return meters.get("gossip.loadbalancer.crosszone")
+                .tag("target", "billing (gRPC)")
+                .functionCounter();
     }
 
     private static ConditionFactory soon() {
@@ -311,11 +424,12 @@ class RoutingIT {
     }
 
     /** A server without Spring, which the member of the same name offers. */
-    private static final class Instance implements ServerInterceptor {
+    private final class Instance implements ServerInterceptor {
 
         private final String name;
+        private final HealthStatusManager health = new HealthStatusManager();
         private Server server;
-        private final String port;
+        private String port;
         private volatile Predicate<Metadata> fails = any -> false;
 
         Instance(String name) throws IOException {
@@ -328,15 +442,29 @@ class RoutingIT {
         Server listen(int port) throws IOException {
             return NettyServerBuilder.forAddress(new InetSocketAddress(InetAddress.getLoopbackAddress(), port))
                     .addService(new Billing(new MockEnvironment().withProperty("instance", name)))
+                    .addService(health.getHealthService())
                     .intercept(this)
                     .build()
                     .start();
         }
 
+        void fallSilent() throws IOException {
+            ServerSocket socket = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
+            silent.add(socket);
+            port = String.valueOf(socket.getLocalPort());
+            offer(true);
+            soon().until(() ->
+                    node.catalog().instances("billing").stream().anyMatch(any -> any.port() == socket.getLocalPort()));
+        }
+
         void offer(boolean healthy) {
+            offer("billing", healthy);
+        }
+
+        void offer(String service, boolean healthy) {
             announce(Map.of(
                     "service",
-                    "billing",
+                    service,
                     "port",
                     port,
                     "gRPC_port",

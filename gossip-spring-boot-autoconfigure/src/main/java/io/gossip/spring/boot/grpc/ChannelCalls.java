@@ -13,6 +13,7 @@ import io.grpc.MethodDescriptor;
 import io.grpc.NameResolver;
 import io.grpc.Status;
 import java.net.SocketAddress;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,8 +27,19 @@ final class ChannelCalls implements ClientInterceptor {
 
     private record Recipient(ChannelInstances instances, Runnable chooseAgain) {}
 
-    /** Null while the channel is idle, and if its target is not ours. */
+    /** Kept here, because a channel replaces its resolver whenever it becomes idle. */
+    private final ChannelStall stall;
+
+    /** Null if the channel's target is not ours, and after its shutdown. */
     private volatile @Nullable Recipient recipient;
+
+    ChannelCalls(LongSupplier nanoTime) {
+        this.stall = new ChannelStall(nanoTime);
+    }
+
+    ChannelStall stall() {
+        return stall;
+    }
 
     /** @param chooseAgain runs when a result may change the choice; must not block */
     void recordIn(ChannelInstances instances, Runnable chooseAgain) {
@@ -57,17 +69,27 @@ final class ChannelCalls implements ClientInterceptor {
     private final class Attempt extends ClientStreamTracer {
 
         private final String method;
+        private final ChannelStall.Restriction atStart = stall.restriction();
+        private volatile boolean connected;
 
         Attempt(String method) {
             this.method = method;
         }
 
         @Override
+        public void createPendingStream() {
+            stall.waits(this);
+        }
+
+        @Override
         public void streamCreated(Attributes transport, Metadata headers) {
-            Recipient current = recipient;
+            connected = true;
+            stall.stopsWaiting(this);
             SocketAddress address = transport.get(Grpc.TRANSPORT_ATTR_REMOTE_ADDR);
+            Recipient current = recipient;
             if (current != null && address != null) {
                 current.instances.started(address, method, headers, this);
+                chooseAgainIf(stall.reached(address));
             }
         }
 
@@ -81,12 +103,26 @@ final class ChannelCalls implements ClientInterceptor {
 
         @Override
         public void streamClosed(Status status) {
-            end(GrpcOutcomes.of(status));
+            Outcome outcome = GrpcOutcomes.of(status);
+            if (connected) {
+                end(outcome);
+                return;
+            }
+            boolean expiredBeforeItBegan =
+                    !stall.stopsWaiting(this) && status.getCode() == Status.Code.DEADLINE_EXCEEDED;
+            if (outcome == Outcome.FAILED && !expiredBeforeItBegan) {
+                chooseAgainIf(stall.failed(atStart));
+            }
         }
 
         private void end(Outcome outcome) {
             Recipient current = recipient;
-            if (current != null && current.instances.ended(this, outcome)) {
+            chooseAgainIf(current != null && current.instances.ended(this, outcome));
+        }
+
+        private void chooseAgainIf(boolean due) {
+            Recipient current = recipient;
+            if (due && current != null) {
                 current.chooseAgain.run();
             }
         }

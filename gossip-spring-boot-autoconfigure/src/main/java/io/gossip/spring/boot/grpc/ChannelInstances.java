@@ -15,6 +15,7 @@ import io.grpc.EquivalentAddressGroup;
 import io.grpc.Metadata;
 import java.net.SocketAddress;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -23,6 +24,7 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.cloud.client.ServiceInstance;
 
@@ -55,6 +57,7 @@ final class ChannelInstances {
     private final AtomicInteger turns = new AtomicInteger();
 
     private Map<ServiceInstance, EquivalentAddressGroup> addresses = Map.of();
+    private Map<ServiceInstance, EquivalentAddressGroup> reserve = Map.of();
     private volatile List<ServiceInstance> all = List.of();
     private volatile Map<SocketAddress, ServiceInstance> byAddress = Map.of();
     private volatile Set<InstanceAddress> leftOut = Set.of();
@@ -85,11 +88,18 @@ final class ChannelInstances {
         return values == null ? null : Keys.in(values.iterator().next());
     }
 
-    /** Replaces the instances to choose from. */
-    void list(Map<ServiceInstance, EquivalentAddressGroup> addresses) {
+    /**
+     * Replaces the instances to choose from.
+     *
+     * @param reserve the service's own instances if the others are those of its fallback; empty otherwise
+     */
+    void list(
+            Map<ServiceInstance, EquivalentAddressGroup> addresses,
+            Map<ServiceInstance, EquivalentAddressGroup> reserve) {
         Map<SocketAddress, ServiceInstance> index = new HashMap<>();
         addresses.forEach((instance, group) -> group.getAddresses().forEach(address -> index.put(address, instance)));
         this.addresses = addresses;
+        this.reserve = reserve;
         all = List.copyOf(addresses.keySet());
         byAddress = index;
     }
@@ -107,16 +117,32 @@ final class ChannelInstances {
                 .withUnwell(any -> service.isDrained(any) || resting.contains(InstanceAddress.of(any)))
                 .best(all);
         spreading = spreads();
-        return choiceOf(chosen);
+        return choiceOf(chosen, addresses);
     }
 
     /** The choice that leaves it to gRPC to find an instance that accepts connections. */
     Choice chooseAll() {
-        return choiceOf(all);
+        return choiceOf(all, addresses);
     }
 
-    private Choice choiceOf(List<ServiceInstance> chosen) {
-        List<ServiceInstance> owners = keyHeader == null ? List.of() : all;
+    /** Whether a choice lacks a listed instance, or one of the reserve. */
+    boolean restricts(Choice choice) {
+        return choice.leavesOutSome() || !choice.addresses().containsAll(reserve.values());
+    }
+
+    /** Adds all other instances to a choice. They come last, because {@code pick_first} keeps the order. */
+    Choice widen(Choice choice) {
+        Map<ServiceInstance, EquivalentAddressGroup> known = new LinkedHashMap<>(addresses);
+        known.putAll(reserve);
+        return choiceOf(
+                Stream.concat(choice.instances().stream(), known.keySet().stream())
+                        .distinct()
+                        .toList(),
+                known);
+    }
+
+    private Choice choiceOf(List<ServiceInstance> chosen, Map<ServiceInstance, EquivalentAddressGroup> addresses) {
+        List<ServiceInstance> owners = keyHeader == null ? List.of() : List.copyOf(addresses.keySet());
         return new Choice(
                 chosen,
                 chosen.stream()

@@ -8,9 +8,11 @@ import io.grpc.Attributes;
 import io.grpc.ConnectivityState;
 import io.grpc.EquivalentAddressGroup;
 import io.grpc.Metadata;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
@@ -42,6 +44,10 @@ record ChannelRoutes(
 
     static final Attributes.Key<ChannelRoutes> KEY = Attributes.Key.create(ChannelRoutes.class.getName());
 
+    /** gRPC adds this to the metadata of a retry, and of a hedged attempt. */
+    private static final Metadata.Key<String> EARLIER_ATTEMPTS =
+            Metadata.Key.of("grpc-previous-rpc-attempts", Metadata.ASCII_STRING_MARSHALLER);
+
     EquivalentAddressGroup addressOf(ServiceInstance instance) {
         return Objects.requireNonNull(addresses.get(instance));
     }
@@ -51,18 +57,49 @@ record ChannelRoutes(
      * or the first calls would all go to the instance that answers first. Other calls take the connections that are ready.
      *
      * @param states tells the state of the connection to an instance at this moment
+     * @param overdue matches the instances whose connection takes so long that keys no longer wait for it
      */
-    Function<Metadata, ServiceInstance> choice(Function<ServiceInstance, ConnectivityState> states) {
+    Function<Metadata, ServiceInstance> choice(
+            Function<ServiceInstance, ConnectivityState> states, Predicate<ServiceInstance> overdue) {
         Supplier<ServiceInstance> turns = turns(connected(states));
         Predicate<ServiceInstance> reachable = owners.stream()
-                .filter(any -> states.apply(any) != ConnectivityState.TRANSIENT_FAILURE)
+                .filter(any -> states.apply(any) != ConnectivityState.TRANSIENT_FAILURE && !overdue.test(any))
                 .collect(Collectors.toSet())::contains;
         Rendezvous<ServiceInstance> byKey = Keys.owners(owners, addresses.keySet());
         return metadata -> {
             String key = channel.keyOf(metadata);
-            ServiceInstance owner = key == null ? null : byKey.owner(key, reachable);
+            if (key == null) {
+                return turns.get();
+            }
+            ServiceInstance owner = byKey.owner(key, reachable);
+            int earlier = earlierAttempts(metadata);
+            if (owner != null && earlier > 0) {
+                return substitute(byKey, key, owner, reachable.and(Set.copyOf(inTurn)::contains), earlier);
+            }
             return owner != null ? owner : turns.get();
         };
+    }
+
+    /** Each further attempt of a call goes to the next substitute, and after the last one to the owner again. */
+    private static ServiceInstance substitute(
+            Rendezvous<ServiceInstance> byKey,
+            String key,
+            ServiceInstance owner,
+            Predicate<ServiceInstance> usable,
+            int earlier) {
+        List<ServiceInstance> ranked = new ArrayList<>();
+        for (ServiceInstance next = owner;
+                next != null && ranked.size() <= earlier;
+                next = byKey.owner(key, any -> usable.test(any) && !ranked.contains(any))) {
+            ranked.add(next);
+        }
+        return ranked.get(earlier % ranked.size());
+    }
+
+    /** An application may pass on the metadata of its own caller, so the value can be any text. */
+    private static int earlierAttempts(Metadata call) {
+        String count = call.get(EARLIER_ATTEMPTS);
+        return count != null && count.matches("\\d{1,2}") ? Integer.parseInt(count) : 0;
     }
 
     /** Those that are ready, or else those that may soon be, or else all, so that a call learns why it fails. */

@@ -104,7 +104,7 @@ public final class GossipGrpcAutoConfiguration {
                     channel.defaultLoadBalancingPolicy(RoutingPolicy.NAME);
                 }
                 if (properties.loadbalancer().learnFromCalls()) {
-                    ChannelCalls calls = new ChannelCalls();
+                    ChannelCalls calls = new ChannelCalls(System::nanoTime);
                     channel.setNameResolverArg(ChannelCalls.KEY, calls).intercept(calls);
                 }
             };

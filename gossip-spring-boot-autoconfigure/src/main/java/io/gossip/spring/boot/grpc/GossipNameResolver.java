@@ -80,8 +80,8 @@ final class GossipNameResolver extends NameResolver {
             return new Resolution(unavailable(why, cause), List.of(), cause == null);
         }
 
-        List<ServiceInstance> resolved() {
-            return addresses.hasValue() ? List.copyOf(addresses.getValue().keySet()) : List.of();
+        Map<ServiceInstance, EquivalentAddressGroup> resolved() {
+            return addresses.hasValue() ? addresses.getValue() : Map.of();
         }
 
         boolean withdrawsAnyOf(List<ServiceInstance> others) {
@@ -107,6 +107,7 @@ final class GossipNameResolver extends NameResolver {
     private final Consumer<GossipNameResolver> whenShutDown;
     private final Args args;
     private final @Nullable ChannelCalls calls;
+    private final ChannelStall stall;
     private final AtomicBoolean choiceIsDue = new AtomicBoolean();
 
     private @Nullable Listener2 listener;
@@ -158,6 +159,11 @@ final class GossipNameResolver extends NameResolver {
         this.blocking = Objects.requireNonNull(args.getOffloadExecutor());
         this.calls = args.getArg(ChannelCalls.KEY);
         this.whenShutDown = whenShutDown;
+        this.stall = calls != null ? calls.stall() : new ChannelStall(System::nanoTime);
+        if (calls != null) {
+            // Not at the start, which comes after the call that wakes an idle channel.
+            calls.recordIn(instances, this::chooseSoon);
+        }
     }
 
     @Override
@@ -168,9 +174,6 @@ final class GossipNameResolver extends NameResolver {
     @Override
     public void start(Listener2 listener) {
         this.listener = listener;
-        if (calls != null) {
-            calls.recordIn(instances, this::chooseSoon);
-        }
         ask();
     }
 
@@ -198,14 +201,18 @@ final class GossipNameResolver extends NameResolver {
         blocking.execute(() -> {
             Resolution own = lookUp(service);
             Resolution other = fallback == null || !own.certain ? null : fallbackIfBetter(fallback, own);
-            channel.execute(() -> answer(question, other != null ? other : own, other != null));
+            channel.execute(() -> answer(question, own, other));
         });
     }
 
     private @Nullable Resolution fallbackIfBetter(ChannelFailover rule, Resolution own) {
         SingletonSupplier<Resolution> other =
                 SingletonSupplier.of(() -> lookUp(rule.failover().fallback()));
-        return rule.failsOver(own.instances, () -> other.obtain().resolved()) ? other.obtain() : null;
+        return rule.failsOver(
+                        own.instances,
+                        () -> List.copyOf(other.obtain().resolved().keySet()))
+                ? other.obtain()
+                : null;
     }
 
     /** Nothing announces that an instance accepts connections again, on either side, so the choice is checked at intervals. */
@@ -219,23 +226,26 @@ final class GossipNameResolver extends NameResolver {
         }
     }
 
-    private void answer(long question, Resolution answer, boolean ofFallback) {
+    /** @param other the instances of the fallback; null unless the channel fails over */
+    private void answer(long question, Resolution own, @Nullable Resolution other) {
         // A slow lookup must not replace the result of a later one.
         if (listener == null || question <= answered) {
             return;
         }
         answered = question;
+        Resolution answer = other != null ? other : own;
         if (fallback != null && !answer.instances.isEmpty()) {
-            noteChoice(fallback, ofFallback);
+            noteChoice(fallback, other != null);
         }
         if (answer.addresses.hasValue()) {
-            instances.list(answer.addresses.getValue());
+            instances.list(answer.resolved(), other != null ? own.resolved() : Map.of());
+            stall.retain(answer.resolved().values());
             choose();
             return;
         }
         if (answer.withdrawsAnyOf(given)) {
             given = List.of();
-            instances.list(Map.of());
+            instances.list(Map.of(), Map.of());
             report(listener, StatusOr.fromValue(List.of(NOWHERE)));
         }
         Status why = answer.addresses.getStatus();
@@ -247,7 +257,7 @@ final class GossipNameResolver extends NameResolver {
         reported = lasting;
     }
 
-    /** Called when a call ends, on a thread that may hold a lock of its transport. */
+    /** Called when a call begins or ends, on a thread that may hold a lock of its transport. */
     private void chooseSoon() {
         if (choiceIsDue.compareAndSet(false, true)) {
             blocking.execute(() -> channel.execute(() -> {
@@ -275,6 +285,10 @@ final class GossipNameResolver extends NameResolver {
     private void tested(ChannelInstances.Choice tested, boolean accepts) {
         testing = false;
         ChannelInstances.Choice best = instances.choose();
+        if (!accepts) {
+            // The tests will also tell when this is over. Calls would not with pick_first, which keeps its connection.
+            stall.retain(Set.of());
+        }
         give(accepts ? best : instances.chooseAll());
         if (listener == null) {
             return;
@@ -294,12 +308,14 @@ final class GossipNameResolver extends NameResolver {
     }
 
     /** Does not repeat the same addresses, because gRPC's outlier detection then forgets what it has counted. */
-    private void give(ChannelInstances.Choice choice) {
-        if (listener == null || choice.instances().isEmpty()) {
+    private void give(ChannelInstances.Choice wanted) {
+        if (listener == null || wanted.instances().isEmpty()) {
             return;
         }
+        boolean stalls = instances.restricts(wanted) && stall.rulesOut(service, wanted.addresses());
+        ChannelInstances.Choice choice = stalls ? instances.widen(wanted) : wanted;
         given = choice.instances();
-        if (choice.leavesOutSome() && calls != null) {
+        if (wanted.leavesOutSome() && calls != null) {
             chooseLater();
         }
         Object news = instances.isRouted() ? choice.routes() : choice.addresses();
@@ -312,6 +328,7 @@ final class GossipNameResolver extends NameResolver {
                             .build())
                     .build());
         }
+        stall.restrictedTo(instances.restricts(choice) ? choice.addresses() : List.of());
     }
 
     private static void report(Listener2 listener, StatusOr<List<EquivalentAddressGroup>> addresses) {

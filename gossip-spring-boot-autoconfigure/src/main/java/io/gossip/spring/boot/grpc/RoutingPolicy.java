@@ -7,12 +7,14 @@ import io.grpc.LoadBalancerProvider;
 import io.grpc.LoadBalancerRegistry;
 import io.grpc.Metadata;
 import io.grpc.Status;
+import io.grpc.SynchronizationContext.ScheduledHandle;
 import io.grpc.util.ForwardingLoadBalancerHelper;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -27,6 +29,9 @@ import org.springframework.cloud.client.ServiceInstance;
 final class RoutingPolicy extends LoadBalancer {
 
     static final String NAME = "gossip";
+
+    /** How long keys wait for the connection to their owner. gRPC itself waits forever for a server that accepts it and stays silent. */
+    private static final int CONNECT_SECONDS = 3;
 
     /** gRPC has one registry of policies for the whole JVM. A provider has no state, so any context's will do. */
     static final class Provider extends LoadBalancerProvider {
@@ -128,7 +133,9 @@ final class RoutingPolicy extends LoadBalancer {
         IdentityHashMap<ServiceInstance, SubchannelPicker> pickers = new IdentityHashMap<>();
         Stream.concat(current.owners().stream(), current.inTurn().stream())
                 .forEach(instance -> pickers.put(instance, connectionTo.apply(instance).picker));
-        Function<Metadata, ServiceInstance> choice = current.choice(instance -> connectionTo.apply(instance).state);
+        Function<Metadata, ServiceInstance> choice = current.choice(
+                instance -> connectionTo.apply(instance).state,
+                instance -> connectionTo.apply(instance).isOverdue());
         channel.updateBalancingState(state(), new SubchannelPicker() {
             @Override
             public PickResult pickSubchannel(PickSubchannelArgs call) {
@@ -154,6 +161,10 @@ final class RoutingPolicy extends LoadBalancer {
 
         private ConnectivityState state = ConnectivityState.CONNECTING;
         private SubchannelPicker picker = new FixedResultPicker(PickResult.withNoResult());
+
+        /** Null unless the connection is being opened. */
+        private @Nullable ScheduledHandle patience = startWaiting();
+
         private final LoadBalancer policy = connect.newLoadBalancer(this);
 
         @Override
@@ -165,11 +176,37 @@ final class RoutingPolicy extends LoadBalancer {
         public void updateBalancingState(ConnectivityState newState, SubchannelPicker newPicker) {
             state = newState;
             picker = newPicker;
+            if (state != ConnectivityState.CONNECTING) {
+                stopWaiting();
+            } else if (patience == null) {
+                patience = startWaiting();
+            }
             publish();
+        }
+
+        boolean isOverdue() {
+            return patience != null && !patience.isPending();
+        }
+
+        private ScheduledHandle startWaiting() {
+            return channel.getSynchronizationContext()
+                    .schedule(
+                            RoutingPolicy.this::publish,
+                            CONNECT_SECONDS,
+                            TimeUnit.SECONDS,
+                            channel.getScheduledExecutorService());
+        }
+
+        private void stopWaiting() {
+            if (patience != null) {
+                patience.cancel();
+                patience = null;
+            }
         }
 
         void close() {
             policy.shutdown();
+            stopWaiting();
         }
     }
 }

@@ -73,7 +73,7 @@ class GossipNameResolverTest {
     private Supplier<ChannelReach> reaches = this::reach;
 
     private long now;
-    private final ChannelCalls calls = new ChannelCalls();
+    private final ChannelCalls calls = new ChannelCalls(() -> now);
     private final Map<Integer, Status> results = new HashMap<>();
     private final Set<Integer> slow = new HashSet<>();
     private final Set<Integer> streaming = new HashSet<>();
