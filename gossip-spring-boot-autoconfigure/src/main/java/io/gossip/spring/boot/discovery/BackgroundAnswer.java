@@ -5,7 +5,10 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executor;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.IntConsumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -33,12 +36,12 @@ final class BackgroundAnswer<T> {
 
     private record Answer<T>(T value, long nanos, boolean failed) {}
 
-    /** Stays pending until its thread is free again, so that a query which ignores an interrupt takes no second thread. */
     private final class Question {
 
         final long nanos;
         final CountDownLatch answered = new CountDownLatch(1);
         final FutureTask<?> task = new FutureTask<>(this::answer, null);
+        private final AtomicBoolean ended = new AtomicBoolean();
 
         /** Null while the query waits for a thread. */
         private volatile @Nullable Long runsSince;
@@ -47,31 +50,56 @@ final class BackgroundAnswer<T> {
             this.nanos = nanos;
         }
 
-        void interruptIfOverdue(long now) {
+        /** A query may ignore the interrupt and keep its thread. Each of those doubles the limit, so that they stay few. */
+        void giveUpIfOverdue(long now) {
             Long since = runsSince;
-            if (since != null && now - since >= INTERRUPTED_AFTER.toNanos()) {
+            if (since != null
+                    && now - since >= INTERRUPTED_AFTER.toNanos() << hanging.get()
+                    && ended.compareAndSet(false, true)) {
+                countHanging(1);
+                publish(last.value, true);
                 task.cancel(true);
             }
         }
 
         private void answer() {
             runsSince = nanoTime.getAsLong();
-            T value = last.value;
+            T before = last.value;
+            T value = before;
             boolean failed = true;
             try {
                 value = asking.get();
                 failed = false;
             } finally {
-                last = new Answer<>(value, nanoTime.getAsLong(), failed);
-                pending.set(null);
-                answered.countDown();
+                if (ended.compareAndSet(false, true)) {
+                    publish(failed ? last.value : value, failed);
+                } else {
+                    countHanging(-1);
+                    // A late answer counts unless a newer query has brought one.
+                    if (!failed && last.failed && last.value.equals(before)) {
+                        last = new Answer<>(value, nanoTime.getAsLong(), false);
+                    }
+                }
             }
+        }
+
+        private void publish(T value, boolean failed) {
+            last = new Answer<>(value, nanoTime.getAsLong(), failed);
+            pending.set(null);
+            answered.countDown();
+        }
+
+        private void countHanging(int change) {
+            hanging.addAndGet(change);
+            hangingChanged.accept(change);
         }
     }
 
     private final Supplier<T> asking;
     private final Executor executor;
+    private final IntConsumer hangingChanged;
     private final LongSupplier nanoTime;
+    private final AtomicInteger hanging = new AtomicInteger();
     private final AtomicReference<@Nullable Question> pending = new AtomicReference<>();
     private final Answer<T> nothing;
     private volatile Answer<T> last;
@@ -82,11 +110,14 @@ final class BackgroundAnswer<T> {
      * @param asking queries the registry; may block and throw, and must log its exceptions
      * @param nothing the value until there is an answer
      * @param executor runs the queries
+     * @param hangingChanged gets 1 when a query is given up, and -1 when its thread is free again
      * @param nanoTime the clock
      */
-    BackgroundAnswer(Supplier<T> asking, T nothing, Executor executor, LongSupplier nanoTime) {
+    BackgroundAnswer(
+            Supplier<T> asking, T nothing, Executor executor, IntConsumer hangingChanged, LongSupplier nanoTime) {
         this.asking = asking;
         this.executor = executor;
+        this.hangingChanged = hangingChanged;
         this.nanoTime = nanoTime;
         this.nothing = new Answer<>(nothing, nanoTime.getAsLong() - OUTDATED_AFTER.toNanos(), false);
         this.last = this.nothing;
@@ -135,7 +166,7 @@ final class BackgroundAnswer<T> {
         while (true) {
             Question asked = pending.get();
             if (asked != null) {
-                asked.interruptIfOverdue(now);
+                asked.giveUpIfOverdue(now);
                 return asked;
             }
             Question question = new Question(now);

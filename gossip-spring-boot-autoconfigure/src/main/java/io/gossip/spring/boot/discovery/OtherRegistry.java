@@ -10,6 +10,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.IntSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -31,6 +32,9 @@ final class OtherRegistry {
 
     private static final int THREADS = 2;
 
+    /** Including the threads of queries that hang. */
+    private static final int MOST_THREADS = 32;
+
     /**
      * An instance that the registry lists.
      *
@@ -48,6 +52,7 @@ final class OtherRegistry {
     private final Map<String, BackgroundAnswer<List<Listed>>> instances = new ConcurrentHashMap<>();
     private final BackgroundAnswer<List<String>> services;
     private volatile boolean failing;
+    private final AtomicInteger hanging = new AtomicInteger();
 
     /**
      * Queries the registry on separate threads, which end when they are idle.
@@ -75,7 +80,11 @@ final class OtherRegistry {
         this.executor = executor;
         this.nanoTime = nanoTime;
         this.services = new BackgroundAnswer<>(
-                () -> watched(() -> List.copyOf(client.getServices())), List.of(), executor, nanoTime);
+                () -> watched(() -> List.copyOf(client.getServices())),
+                List.of(),
+                executor,
+                this::hangingChanged,
+                nanoTime);
     }
 
     /** A client that a test has put in place. It precedes the cluster, and its answers are used as they are. */
@@ -83,16 +92,32 @@ final class OtherRegistry {
         return new OtherRegistry(client, () -> Ordered.HIGHEST_PRECEDENCE, false, false, threads(), System::nanoTime);
     }
 
-    private static Executor threads() {
+    @SuppressWarnings("ErroneousThreadPoolConstructorChecker") // hangingChanged raises the core size
+    static Executor threads() {
         ThreadPoolExecutor threads = new ThreadPoolExecutor(
                 THREADS,
-                THREADS,
+                MOST_THREADS,
                 2 * BackgroundAnswer.REFRESHED_AFTER.toSeconds(),
                 TimeUnit.SECONDS,
                 new LinkedBlockingQueue<>(),
                 new DaemonThreadFactory("gossip-other-registry"));
         threads.allowCoreThreadTimeOut(true);
         return threads;
+    }
+
+    /** Replaces the thread of each query that hangs, so that the other queries go on. */
+    private void hangingChanged(int change) {
+        int count = Math.max(0, hanging.addAndGet(change));
+        if (executor instanceof ThreadPoolExecutor threads) {
+            threads.setCorePoolSize(Math.min(THREADS + count, MOST_THREADS));
+        }
+        if (change > 0 && !failing) {
+            failing = true;
+            log.warn(
+                    "{} has not answered within {} s; its last known instances stay in use. Give its client a read timeout",
+                    client.description(),
+                    BackgroundAnswer.INTERRUPTED_AFTER.toSeconds());
+        }
     }
 
     int order() {
@@ -112,7 +137,8 @@ final class OtherRegistry {
         if (answer == null) {
             answer = instances.computeIfAbsent(
                     service,
-                    name -> new BackgroundAnswer<>(() -> watched(() -> list(name)), List.of(), executor, nanoTime));
+                    name -> new BackgroundAnswer<>(
+                            () -> watched(() -> list(name)), List.of(), executor, this::hangingChanged, nanoTime));
         }
         return answer.get(patience, mayWait);
     }

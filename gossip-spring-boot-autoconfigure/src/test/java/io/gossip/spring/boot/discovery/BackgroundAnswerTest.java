@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -19,16 +21,18 @@ class BackgroundAnswerTest {
     private String said = "a";
     private Runnable whileAsking = () -> {};
     private int interruptedAfter;
+    private int hanging;
 
     private final BackgroundAnswer<String> answer =
-            new BackgroundAnswer<>(this::ask, "nothing", background::add, () -> now);
+            new BackgroundAnswer<>(this::ask, "nothing", background::add, change -> hanging += change, () -> now);
 
     private String ask() {
         if (said.isEmpty()) {
             throw new IllegalStateException("down");
         }
+        String result = said;
         whileAsking.run();
-        return said;
+        return result;
     }
 
     @Test
@@ -100,20 +104,44 @@ class BackgroundAnswerTest {
     }
 
     @Test
-    void aQueryThatIgnoresTheInterruptTakesNoSecondThreadAndItsAnswerCounts() {
+    void aLateAnswerCountsIfThereIsNoNewerOne() {
+        get();
+        whileAsking = this::hangUntilReplaced;
+
+        runBackground(1);
+
+        assertThat(get()).isEqualTo("a");
+    }
+
+    @Test
+    void queriesThatIgnoreTheInterruptAreReplacedEverMoreSlowlyAndTheNewestAnswerCounts() {
+        List<Integer> seconds = new ArrayList<>();
         get();
         whileAsking = () -> {
-            for (int minute = 0; minute < 5; minute++) {
-                pass(Duration.ofMinutes(1));
-                get();
-                boolean unused = Thread.interrupted();
+            if (seconds.size() < 3) {
+                seconds.add(hangUntilReplaced());
+                assertThat(hanging).isEqualTo(seconds.size());
+                said += "+";
+                runBackground(1);
             }
         };
 
         runBackground(1);
 
-        assertThat(background).isEmpty();
-        assertThat(get()).isEqualTo("a");
+        assertThat(seconds).containsExactly(35, 65, 125);
+        assertThat(get()).isEqualTo("a+++");
+        assertThat(hanging).isZero();
+    }
+
+    /** Returns the seconds until the next query. */
+    private int hangUntilReplaced() {
+        int seconds = 0;
+        for (; background.isEmpty() && seconds < 1_000; seconds++) {
+            pass(Duration.ofSeconds(1));
+            get();
+            boolean unused = Thread.interrupted();
+        }
+        return seconds;
     }
 
     @Test
@@ -153,7 +181,7 @@ class BackgroundAnswerTest {
     @Timeout(value = 20, unit = TimeUnit.SECONDS)
     void aThreadThatMayBlockWaitsForTheAnswer() {
         BackgroundAnswer<String> asked =
-                new BackgroundAnswer<>(this::ask, "nothing", CompletableFuture::runAsync, () -> now);
+                new BackgroundAnswer<>(this::ask, "nothing", CompletableFuture::runAsync, change -> {}, () -> now);
 
         assertThat(asked.get(Duration.ofHours(1), true)).isEqualTo("a");
     }
