@@ -140,20 +140,25 @@ public final class Failover {
     public void chose(boolean theFallback) {
         Ongoing before = ongoing.get();
         if (theFallback) {
-            if (!AWAY.equals(before) && ongoing.getAndSet(AWAY) == null) {
+            if (!AWAY.equals(before) && hasEnded(ongoing.getAndSet(AWAY))) {
                 log.warn(
                         "Calling {} in place of {}, which has no usable instance",
                         Printable.of(fallback),
                         Printable.of(service));
             }
         } else if (before != null) {
-            long now = nanoTime.getAsLong();
             if (before.backSince == null) {
-                ongoing.compareAndSet(before, new Ongoing(now));
-            } else if (now - before.backSince >= ENDS_AFTER.toNanos() && ongoing.compareAndSet(before, null)) {
+                ongoing.compareAndSet(before, new Ongoing(nanoTime.getAsLong()));
+            } else if (hasEnded(before) && ongoing.compareAndSet(before, null)) {
                 log.info("Calling {} again, and no longer {}", Printable.of(service), Printable.of(fallback));
             }
         }
+    }
+
+    /** If calls are rare, a failover can end without a call that would log it. */
+    private boolean hasEnded(@Nullable Ongoing failover) {
+        return failover == null
+                || (failover.backSince != null && nanoTime.getAsLong() - failover.backSince >= ENDS_AFTER.toNanos());
     }
 
     /** Whether the log has reported the beginning of a failover, but not its end. */

@@ -165,6 +165,24 @@ class FailoverLoadBalancerTest {
         assertThat(caller.call("GET")).isEqualTo(1);
     }
 
+    @Test
+    void logsASecondFailoverAfterASingleCallInBetween() {
+        Caller caller = new Caller(states("REFUSING"), states("WELL"), true, true);
+        try (RecordedLog log = new RecordedLog()) {
+            caller.call("GET");
+            caller.hosts.accepting.add(1);
+            caller.hosts.pass(Duration.ofMinutes(1));
+            assertThat(caller.call("GET")).isEqualTo(1);
+            caller.hosts.accepting.remove(1);
+            caller.hosts.pass(Duration.ofMinutes(1));
+            caller.call("GET");
+
+            assertThat(log.messages())
+                    .filteredOn(line -> line.contains("in place of"))
+                    .hasSize(2);
+        }
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"WELL", "UNHEALTHY"})
     void callsReturnAsSoonAsAnInstanceAcceptsConnectionsAgain(String own) {
