@@ -44,6 +44,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.boot.logging.LogLevel;
 import org.springframework.boot.logging.LoggingSystem;
 import org.springframework.boot.ssl.SslBundles;
@@ -200,6 +202,43 @@ class SeveralClustersIT {
                         .count())
                 .isPositive();
         assertThat(log.getAll()).doesNotContain("sesame", "barley");
+    }
+
+    @Test
+    void anImporterWithAnOpenConnectionLosesTheExportWhileItsAuthorityIsNotTrusted(CapturedOutput log)
+            throws IOException {
+        Path trusted = Files.copy(folder.resolve("ca.crt"), folder.resolve("importers.crt"));
+        agent(
+                "west",
+                exports(0, "billing"),
+                List.of(
+                        "--spring.ssl.bundle.pem.ours.truststore.certificate=file:" + trusted,
+                        "--spring.ssl.bundle.pem.ours.keystore.verify-keys=true",
+                        "--spring.ssl.bundle.pem.ours.reload-on-update=true",
+                        "--spring.ssl.bundle.watch.file.quiet-period=200ms"));
+        agent("east", imports("west", 0));
+        soon().until(() -> imported().size() == 1);
+
+        Files.writeString(trusted, new Authority("others").pem());
+        soon().untilAsserted(() -> assertThat(log.getAll()).contains("is no longer trusted", "allows clientAuth"));
+        offer("west", "billing", 8081);
+
+        Files.writeString(trusted, Files.readString(folder.resolve("ca.crt")));
+        soon().untilAsserted(() ->
+                assertThat(imported()).extracting(ServiceInstance::port).containsExactly(8081));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"missing.key, missing.key", "foreign.key, matches none of the certificates"})
+    void aKeyThatCannotBeUsedEndsTheStart(String file, String reason) {
+        assertThatExceptionOfType(RuntimeException.class)
+                .isThrownBy(() -> agent(
+                        "west",
+                        exports(0, "billing"),
+                        List.of(
+                                "--spring.ssl.bundle.pem.ours.keystore.verify-keys=true",
+                                "--spring.ssl.bundle.pem.ours.keystore.private-key=file:" + folder.resolve(file))))
+                .withStackTraceContaining(reason);
     }
 
     @Test

@@ -3,13 +3,17 @@ package io.gossip.agent.clusters;
 import io.gossip.agent.internal.Http;
 import java.io.IOException;
 import java.io.InputStream;
+import java.net.ConnectException;
 import java.net.HttpURLConnection;
+import java.net.NoRouteToHostException;
+import java.net.SocketException;
 import java.net.URI;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.zip.GZIPInputStream;
 import javax.net.ssl.HttpsURLConnection;
+import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLSocketFactory;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.ssl.SslBundle;
@@ -83,14 +87,26 @@ final class ExportClient {
             return answer(connection, known != null);
         } catch (IOException | RuntimeException e) { // a connection that is closed meanwhile may throw anything
             throw new IOException(
-                    end.isDone() ? "its answer takes more than " + LONGEST_REQUEST.toSeconds() + " s" : e.getMessage(),
-                    e);
+                    end.isDone() ? "its answer takes more than " + LONGEST_REQUEST.toSeconds() + " s" : reason(e), e);
         } finally {
             end.complete(null);
         }
     }
 
-    private static @Nullable Download answer(HttpURLConnection connection, boolean waits) throws IOException {
+    /** With TLS 1.3, a client whose certificate is refused often sees no more than a broken connection. */
+    private String reason(Exception failure) {
+        boolean unreachable = failure instanceof ConnectException || failure instanceof NoRouteToHostException;
+        boolean broken = failure instanceof SSLException || (failure instanceof SocketException && !unreachable);
+        return failure.getMessage() + (broken ? certificateAdvice() : "");
+    }
+
+    private String certificateAdvice() {
+        return password != null
+                ? ""
+                : "; if this lasts, check that both certificates are valid and trusted, and that this agent's allows clientAuth";
+    }
+
+    private @Nullable Download answer(HttpURLConnection connection, boolean waits) throws IOException {
         int status = connection.getResponseCode();
         if (status == HttpURLConnection.HTTP_NOT_MODIFIED && waits) {
             return null;
@@ -100,6 +116,7 @@ final class ExportClient {
             throw new IOException(
                     switch (status) {
                         case HttpURLConnection.HTTP_UNAUTHORIZED -> "the password is missing or wrong";
+                        case HttpURLConnection.HTTP_FORBIDDEN -> "status 403" + certificateAdvice();
                         case HttpURLConnection.HTTP_UNAVAILABLE ->
                             "it is starting or stopping, or is cut off from its cluster";
                         default -> "status " + status;

@@ -51,7 +51,7 @@ final class ExportServer implements SmartLifecycle {
         this.hasSeeds = hasSeeds;
         this.bundles = bundles;
         this.refused = Counter.builder("gossip.export.refused")
-                .description("Requests for the export with a missing or wrong password")
+                .description("Requests for the export with a wrong password, or a certificate that is no longer valid")
                 .register(meters);
     }
 
@@ -62,6 +62,10 @@ final class ExportServer implements SmartLifecycle {
         factory.setSsl(ssl());
         factory.setSslBundles(bundles);
         ExportServlet servlet = new ExportServlet(settings.password(), refused);
+        if (settings.password() == null) {
+            servlet.trust(bundles.getBundle(settings.bundle()));
+            bundles.addBundleUpdateHandler(settings.bundle(), servlet::trust);
+        }
         WebServer web = WebServers.start(factory, "export", servlet);
         log.info("Exporting {} on HTTPS port {}", String.join(", ", settings.services()), web.getPort());
         Export export = new Export(settings, hasSeeds, this::isFetching, System::nanoTime);

@@ -9,14 +9,18 @@ import jakarta.servlet.http.HttpServlet;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
+import java.security.cert.CertificateException;
+import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import javax.net.ssl.X509TrustManager;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
+import org.springframework.boot.ssl.SslBundle;
 import org.springframework.http.HttpHeaders;
 import org.springframework.util.DigestUtils;
 import tools.jackson.databind.json.JsonMapper;
@@ -55,11 +59,17 @@ final class ExportServlet extends HttpServlet {
     private final Counter refused;
     private final Complaints complaints = new Complaints(LoggerFactory.getLogger(ExportServlet.class));
     private volatile Version current = new Version(null);
+    private volatile @Nullable X509TrustManager importers;
 
-    /** @param password null if the web server checks client certificates */
+    /** @param password null if importers need a certificate that is {@linkplain #trust trusted} */
     ExportServlet(@Nullable String password, Counter refused) {
         this.password = password;
         this.refused = refused;
+    }
+
+    /** Accepts client certificates by the truststore of this bundle from now on. */
+    void trust(SslBundle bundle) {
+        importers = (X509TrustManager) bundle.getManagers().getTrustManagers()[0];
     }
 
     /** Called by one thread at a time, with null while this agent does not know the services. */
@@ -74,18 +84,39 @@ final class ExportServlet extends HttpServlet {
     @Override
     protected void service(HttpServletRequest request, HttpServletResponse response) throws IOException {
         if (password != null && !Http.hasPassword(request.getHeader(HttpHeaders.AUTHORIZATION), password)) {
-            refused.increment();
-            complaints.warn(
-                    "password",
-                    "Refused the export to " + request.getRemoteAddr() + ": the password is missing or wrong");
+            refuse(request, "the password is missing or wrong");
             response.setHeader(HttpHeaders.WWW_AUTHENTICATE, "Basic realm=\"Gossip\"");
             response.setStatus(HttpServletResponse.SC_UNAUTHORIZED);
+        } else if (password == null && !hasTrustedCertificate(request)) {
+            refuse(request, "its certificate has expired, or is no longer trusted");
+            response.setStatus(HttpServletResponse.SC_FORBIDDEN);
         } else if (!request.getMethod().equals("GET")
                 || !request.getRequestURI().equals(PATH)) {
             response.setStatus(HttpServletResponse.SC_NOT_FOUND);
         } else {
             answer(request, response);
         }
+    }
+
+    /** TLS checks a certificate once, and then keeps the connection or resumes its session without another check. */
+    private boolean hasTrustedCertificate(HttpServletRequest request) {
+        X509TrustManager trust = importers;
+        if (trust == null
+                || !(request.getAttribute("jakarta.servlet.request.X509Certificate")
+                        instanceof X509Certificate[] chain)) {
+            return false;
+        }
+        try {
+            trust.checkClientTrusted(chain, chain[0].getPublicKey().getAlgorithm());
+            return true;
+        } catch (CertificateException untrusted) {
+            return false;
+        }
+    }
+
+    private void refuse(HttpServletRequest request, String reason) {
+        refused.increment();
+        complaints.warn(reason, "Refused the export to " + request.getRemoteAddr() + ": " + reason);
     }
 
     private void answer(HttpServletRequest request, HttpServletResponse response) throws IOException {
