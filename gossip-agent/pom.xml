@@ -13,6 +13,10 @@
     <name>Gossip agent</name>
     <description>One executable jar that connects programs without the starter to a cluster.</description>
 
+    <properties>
+        <it.forks>2</it.forks>
+    </properties>
+
     <dependencies>
         <!-- The node, its properties and its endpoints. -->
         <dependency>
