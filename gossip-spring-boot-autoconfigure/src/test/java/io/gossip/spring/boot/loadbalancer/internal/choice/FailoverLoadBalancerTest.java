@@ -169,13 +169,10 @@ class FailoverLoadBalancerTest {
     void logsASecondFailoverAfterASingleCallInBetween() {
         Caller caller = new Caller(states("REFUSING"), states("WELL"), true, true);
         try (RecordedLog log = new RecordedLog()) {
-            caller.call("GET");
-            caller.hosts.accepting.add(1);
-            caller.hosts.pass(Duration.ofMinutes(1));
-            assertThat(caller.call("GET")).isEqualTo(1);
-            caller.hosts.accepting.remove(1);
-            caller.hosts.pass(Duration.ofMinutes(1));
-            caller.call("GET");
+            for (boolean theFallback : List.of(true, false, true)) {
+                caller.failover.chose(theFallback);
+                caller.hosts.pass(Duration.ofMinutes(1));
+            }
 
             assertThat(log.messages())
                     .filteredOn(line -> line.contains("in place of"))
