@@ -339,6 +339,30 @@ class RoutingIT {
     }
 
     @Test
+    void aChannelReturnsToAnotherZoneAlthoughItsOwnCouldTakeAllCalls() {
+        instances.get("b2").stop();
+        instances.get("a2").health.enterTerminalState();
+        HealthStatusManager elsewhere = instances.get("b1").health;
+        elsewhere.setStatus("", ServingStatus.NOT_SERVING);
+        offerUnhealthy("a1", "billing");
+        try (ConfigurableApplicationContext generous = new SpringApplicationBuilder(ShopApplication.class)
+                .web(WebApplicationType.NONE)
+                .run(
+                        "--gossip.bind-port=0",
+                        "--gossip.zone=a",
+                        "--spring.grpc.client.channel.billing.health.enabled=true",
+                        "--gossip.loadbalancer.zone-overload=3",
+                        "--gossip.seeds=" + node.advertisedAddress())) {
+            ManagedChannel channel = generous.getBean(GrpcChannelFactory.class).createChannel("billing");
+            soon().until(() -> answer(channel, "").equals("a1"));
+
+            elsewhere.setStatus("", ServingStatus.SERVING);
+
+            soon().untilAsserted(() -> assertThat(answers(channel, 20)).containsOnly("b1"));
+        }
+    }
+
+    @Test
     void aChannelRemembersAnUnusableFallbackWhileItIsIdle() {
         offerUnhealthy("a1", "stock");
         Stream.of("a2", "b1", "b2").forEach(name -> instances.get(name).health.enterTerminalState());

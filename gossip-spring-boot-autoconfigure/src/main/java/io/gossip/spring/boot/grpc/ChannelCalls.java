@@ -71,6 +71,7 @@ final class ChannelCalls implements ClientInterceptor {
         private final String method;
         private final ChannelStall.Restriction atStart = stall.restriction();
         private volatile boolean connected;
+        private volatile boolean waited;
 
         Attempt(String method) {
             this.method = method;
@@ -78,13 +79,14 @@ final class ChannelCalls implements ClientInterceptor {
 
         @Override
         public void createPendingStream() {
-            stall.waits(this);
+            waited = true;
+            stall.startWaiting();
         }
 
         @Override
         public void streamCreated(Attributes transport, Metadata headers) {
             connected = true;
-            stall.stopsWaiting(this);
+            stall.stopWaiting();
             SocketAddress address = transport.get(Grpc.TRANSPORT_ATTR_REMOTE_ADDR);
             Recipient current = recipient;
             if (current != null && address != null) {
@@ -108,8 +110,10 @@ final class ChannelCalls implements ClientInterceptor {
                 end(outcome);
                 return;
             }
-            boolean expiredBeforeItBegan =
-                    !stall.stopsWaiting(this) && status.getCode() == Status.Code.DEADLINE_EXCEEDED;
+            if (waited) {
+                stall.stopWaiting();
+            }
+            boolean expiredBeforeItBegan = !waited && status.getCode() == Status.Code.DEADLINE_EXCEEDED;
             if (outcome == Outcome.FAILED && !expiredBeforeItBegan) {
                 chooseAgainIf(stall.failed(atStart));
             }

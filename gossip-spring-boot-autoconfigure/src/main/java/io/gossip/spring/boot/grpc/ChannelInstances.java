@@ -117,12 +117,12 @@ final class ChannelInstances {
                 .withUnwell(any -> service.isDrained(any) || resting.contains(InstanceAddress.of(any)))
                 .best(all);
         spreading = spreads();
-        return choiceOf(chosen, addresses);
+        return choiceOf(chosen, addresses, spreading);
     }
 
     /** The choice that leaves it to gRPC to find an instance that accepts connections. */
     Choice chooseAll() {
-        return choiceOf(all, addresses);
+        return choiceOf(all, addresses, spreading);
     }
 
     /** Whether a choice lacks a listed instance, or one of the reserve. */
@@ -130,7 +130,10 @@ final class ChannelInstances {
         return choice.leavesOutSome() || !choice.addresses().containsAll(reserve.values());
     }
 
-    /** Adds all other instances to a choice. They come last, because {@code pick_first} keeps the order. */
+    /**
+     * Adds all other instances to a choice. Calls must reach the chosen ones once these work again, so they stay first for
+     * {@code pick_first}, and zones do not apply.
+     */
     Choice widen(Choice choice) {
         Map<ServiceInstance, EquivalentAddressGroup> known = new LinkedHashMap<>(addresses);
         known.putAll(reserve);
@@ -138,10 +141,14 @@ final class ChannelInstances {
                 Stream.concat(choice.instances().stream(), known.keySet().stream())
                         .distinct()
                         .toList(),
-                known);
+                known,
+                true);
     }
 
-    private Choice choiceOf(List<ServiceInstance> chosen, Map<ServiceInstance, EquivalentAddressGroup> addresses) {
+    private Choice choiceOf(
+            List<ServiceInstance> chosen,
+            Map<ServiceInstance, EquivalentAddressGroup> addresses,
+            boolean ignoresZones) {
         List<ServiceInstance> owners = keyHeader == null ? List.of() : List.copyOf(addresses.keySet());
         return new Choice(
                 chosen,
@@ -156,7 +163,7 @@ final class ChannelInstances {
                         owners,
                         owners.stream().filter(PreferredInstances::isSuspected).toList(),
                         chosen,
-                        zones().isBounded() && !spreading ? zones().callers() : null));
+                        zones().isBounded() && !ignoresZones ? zones().callers() : null));
     }
 
     /**

@@ -7,11 +7,10 @@ import java.time.Duration;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -36,7 +35,10 @@ final class ChannelStall {
     record Restriction(Set<SocketAddress> addresses, long sinceNanos) {}
 
     private final LongSupplier nanoTime;
-    private final Map<Object, Long> waitingSince = new ConcurrentHashMap<>();
+
+    /** Null unless calls wait for a connection. One value for all, because gRPC does not report the end of every wait. */
+    private volatile @Nullable Long waitingSince;
+
     private volatile Restriction restriction = new Restriction(Set.of(), 0);
     private volatile Set<SocketAddress> unusable = Set.of();
     private Set<SocketAddress> logged = Set.of();
@@ -59,7 +61,8 @@ final class ChannelStall {
 
     /** Whether the channel would stall if it had just these addresses. Logs that once. */
     boolean rulesOut(String service, List<EquivalentAddressGroup> groups) {
-        if (isLongAgo(restriction.sinceNanos) && waitingSince.values().stream().anyMatch(this::isLongAgo)) {
+        Long since = waitingSince;
+        if (since != null && isLongAgo(since) && isLongAgo(restriction.sinceNanos)) {
             failed(restriction);
         }
         Set<SocketAddress> known = unusable;
@@ -82,13 +85,16 @@ final class ChannelStall {
         }
     }
 
-    void waits(Object call) {
-        waitingSince.put(call, nanoTime.getAsLong());
+    void startWaiting() {
+        if (waitingSince == null) {
+            waitingSince = nanoTime.getAsLong();
+        }
     }
 
-    /** Returns whether the call has waited. */
-    boolean stopsWaiting(Object call) {
-        return !waitingSince.isEmpty() && waitingSince.remove(call) != null;
+    void stopWaiting() {
+        if (waitingSince != null) {
+            waitingSince = null;
+        }
     }
 
     /**

@@ -31,7 +31,7 @@ final class RoutingPolicy extends LoadBalancer {
     static final String NAME = "gossip";
 
     /** How long keys wait for the connection to their owner. gRPC itself waits forever for a server that accepts it and stays silent. */
-    private static final int CONNECT_SECONDS = 3;
+    private static final int CONNECT_SECONDS = 5;
 
     /** gRPC has one registry of policies for the whole JVM. A provider has no state, so any context's will do. */
     static final class Provider extends LoadBalancerProvider {
