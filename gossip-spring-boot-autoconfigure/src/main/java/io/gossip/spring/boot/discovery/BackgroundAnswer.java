@@ -153,6 +153,21 @@ final class BackgroundAnswer<T> {
         return pending.get() == null && !last.failed;
     }
 
+    /** Whether a query has been waiting for a thread for a while, perhaps behind others that hang. */
+    boolean isHeldUp() {
+        Question asked = pending.get();
+        return asked != null
+                && asked.runsSince == null
+                && nanoTime.getAsLong() - asked.nanos >= REFRESHED_AFTER.toNanos();
+    }
+
+    void giveUpIfOverdue() {
+        Question asked = pending.get();
+        if (asked != null) {
+            asked.giveUpIfOverdue(nanoTime.getAsLong());
+        }
+    }
+
     private T await(Question question, long nanos) {
         try {
             boolean unused = question.answered.await(nanos, TimeUnit.NANOSECONDS);

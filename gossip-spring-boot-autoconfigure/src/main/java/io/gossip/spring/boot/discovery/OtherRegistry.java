@@ -10,7 +10,6 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.IntSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -52,7 +51,7 @@ final class OtherRegistry {
     private final Map<String, BackgroundAnswer<List<Listed>>> instances = new ConcurrentHashMap<>();
     private final BackgroundAnswer<List<String>> services;
     private volatile boolean failing;
-    private final AtomicInteger hanging = new AtomicInteger();
+    private int hanging;
 
     /**
      * Queries the registry on separate threads, which end when they are idle.
@@ -106,10 +105,10 @@ final class OtherRegistry {
     }
 
     /** Replaces the thread of each query that hangs, so that the other queries go on. */
-    private void hangingChanged(int change) {
-        int count = Math.max(0, hanging.addAndGet(change));
+    private synchronized void hangingChanged(int change) {
+        hanging += change;
         if (executor instanceof ThreadPoolExecutor threads) {
-            threads.setCorePoolSize(Math.min(THREADS + count, MOST_THREADS));
+            threads.setCorePoolSize(Math.min(THREADS + Math.max(0, hanging), MOST_THREADS));
         }
         if (change > 0 && !failing) {
             failing = true;
@@ -139,6 +138,15 @@ final class OtherRegistry {
                     service,
                     name -> new BackgroundAnswer<>(
                             () -> watched(() -> list(name)), List.of(), executor, this::hangingChanged, nanoTime));
+        }
+        return get(answer, patience, mayWait);
+    }
+
+    /** The queries that hang may be for services that no caller asks for any more. */
+    private <T> @Nullable T get(BackgroundAnswer<T> answer, Duration patience, boolean mayWait) {
+        if (answer.isHeldUp()) {
+            services.giveUpIfOverdue();
+            instances.values().forEach(BackgroundAnswer::giveUpIfOverdue);
         }
         return answer.get(patience, mayWait);
     }
@@ -179,7 +187,7 @@ final class OtherRegistry {
         if (!cached) {
             return uncached(client::getServices);
         }
-        List<String> names = inMemory ? client.getServices() : services.get(patience, true);
+        List<String> names = inMemory ? client.getServices() : get(services, patience, true);
         return names != null ? names : List.of();
     }
 
