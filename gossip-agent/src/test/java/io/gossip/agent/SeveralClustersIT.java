@@ -228,6 +228,23 @@ class SeveralClustersIT {
                 assertThat(imported()).extracting(ServiceInstance::port).containsExactly(8081));
     }
 
+    @Test
+    void anExpiredCertificateGetsNoExportEvenIfItIsInTheTruststore(CapturedOutput log) throws IOException {
+        Authority others = new Authority("others");
+        write("foreign", others.issueExpired("importer"));
+        Path trusted = Files.writeString(
+                folder.resolve("importers.crt"), Files.readString(folder.resolve("foreign.crt")) + others.pem());
+        agent(
+                "west",
+                exports(0, "billing"),
+                List.of("--spring.ssl.bundle.pem.ours.truststore.certificate=file:" + trusted));
+
+        agent("east", imports("west", 0), List.of("agent.imports.west.ssl-bundle=foreign"));
+
+        soon().until(() -> log.getAll().contains("its certificate has expired"));
+        assertThat(imported()).isEmpty();
+    }
+
     @ParameterizedTest
     @CsvSource({"missing.key, missing.key", "foreign.key, matches none of the certificates"})
     void aKeyThatCannotBeUsedEndsTheStart(String file, String reason) {

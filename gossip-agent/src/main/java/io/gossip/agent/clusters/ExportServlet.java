@@ -107,6 +107,7 @@ final class ExportServlet extends HttpServlet {
             return false;
         }
         try {
+            chain[0].checkValidity(); // the trust manager skips this for a certificate that is itself in the truststore
             trust.checkClientTrusted(chain, chain[0].getPublicKey().getAlgorithm());
             return true;
         } catch (CertificateException untrusted) {
