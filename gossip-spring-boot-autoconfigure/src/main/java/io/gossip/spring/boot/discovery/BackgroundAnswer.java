@@ -57,7 +57,7 @@ final class BackgroundAnswer<T> {
                     && now - since >= INTERRUPTED_AFTER.toNanos() << hanging.get()
                     && ended.compareAndSet(false, true)) {
                 countHanging(1);
-                publish(last.value, true);
+                publish(null);
                 task.cancel(true);
             }
         }
@@ -65,26 +65,25 @@ final class BackgroundAnswer<T> {
         private void answer() {
             runsSince = nanoTime.getAsLong();
             T before = last.value;
-            T value = before;
-            boolean failed = true;
+            T value = null;
             try {
                 value = asking.get();
-                failed = false;
             } finally {
                 if (ended.compareAndSet(false, true)) {
-                    publish(failed ? last.value : value, failed);
+                    publish(value);
                 } else {
                     countHanging(-1);
                     // A late answer counts unless a newer query has brought one.
-                    if (!failed && last.failed && last.value.equals(before)) {
+                    if (value != null && last.failed && last.value.equals(before)) {
                         last = new Answer<>(value, nanoTime.getAsLong(), false);
                     }
                 }
             }
         }
 
-        private void publish(T value, boolean failed) {
-            last = new Answer<>(value, nanoTime.getAsLong(), failed);
+        /** @param value null if the query has failed */
+        private void publish(@Nullable T value) {
+            last = new Answer<>(value != null ? value : last.value, nanoTime.getAsLong(), value == null);
             pending.set(null);
             answered.countDown();
         }

@@ -7,9 +7,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
-import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
 import java.util.function.IntSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -91,16 +89,10 @@ final class OtherRegistry {
         return new OtherRegistry(client, () -> Ordered.HIGHEST_PRECEDENCE, false, false, threads(), System::nanoTime);
     }
 
-    @SuppressWarnings("ErroneousThreadPoolConstructorChecker") // hangingChanged raises the core size
     static Executor threads() {
-        ThreadPoolExecutor threads = new ThreadPoolExecutor(
-                THREADS,
-                MOST_THREADS,
-                2 * BackgroundAnswer.REFRESHED_AFTER.toSeconds(),
-                TimeUnit.SECONDS,
-                new LinkedBlockingQueue<>(),
-                new DaemonThreadFactory("gossip-other-registry"));
-        threads.allowCoreThreadTimeOut(true);
+        ThreadPoolExecutor threads =
+                DaemonThreadFactory.executor("gossip-other-registry", MOST_THREADS, Integer.MAX_VALUE);
+        threads.setCorePoolSize(THREADS);
         return threads;
     }
 
