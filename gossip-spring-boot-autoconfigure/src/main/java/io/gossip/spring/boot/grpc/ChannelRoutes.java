@@ -12,12 +12,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -48,6 +48,8 @@ record ChannelRoutes(
     private static final Metadata.Key<String> EARLIER_ATTEMPTS =
             Metadata.Key.of("grpc-previous-rpc-attempts", Metadata.ASCII_STRING_MARSHALLER);
 
+    private static final Pattern COUNT = Pattern.compile("\\d{1,2}");
+
     EquivalentAddressGroup addressOf(ServiceInstance instance) {
         return Objects.requireNonNull(addresses.get(instance));
     }
@@ -65,6 +67,8 @@ record ChannelRoutes(
         Predicate<ServiceInstance> reachable = owners.stream()
                 .filter(any -> states.apply(any) != ConnectivityState.TRANSIENT_FAILURE && !overdue.test(any))
                 .collect(Collectors.toSet())::contains;
+        Predicate<ServiceInstance> substitutes =
+                inTurn.stream().filter(reachable).collect(Collectors.toSet())::contains;
         Rendezvous<ServiceInstance> byKey = Keys.owners(owners, addresses.keySet());
         return metadata -> {
             String key = channel.keyOf(metadata);
@@ -72,11 +76,11 @@ record ChannelRoutes(
                 return turns.get();
             }
             ServiceInstance owner = byKey.owner(key, reachable);
-            int earlier = earlierAttempts(metadata);
-            if (owner != null && earlier > 0) {
-                return substitute(byKey, key, owner, reachable.and(Set.copyOf(inTurn)::contains), earlier);
+            if (owner == null) {
+                return turns.get();
             }
-            return owner != null ? owner : turns.get();
+            int earlier = earlierAttempts(metadata);
+            return earlier == 0 ? owner : substitute(byKey, key, owner, substitutes, earlier);
         };
     }
 
@@ -99,7 +103,7 @@ record ChannelRoutes(
     /** An application may pass on the metadata of its own caller, so the value can be any text. */
     private static int earlierAttempts(Metadata call) {
         String count = call.get(EARLIER_ATTEMPTS);
-        return count != null && count.matches("\\d{1,2}") ? Integer.parseInt(count) : 0;
+        return count != null && COUNT.matcher(count).matches() ? Integer.parseInt(count) : 0;
     }
 
     /** Those that are ready, or else those that may soon be, or else all, so that a call learns why it fails. */

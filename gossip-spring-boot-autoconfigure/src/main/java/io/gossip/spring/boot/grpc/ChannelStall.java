@@ -80,7 +80,7 @@ final class ChannelStall {
 
     /** Forgets the unusable addresses unless one of them is among these. */
     void retain(Collection<EquivalentAddressGroup> groups) {
-        if (Collections.disjoint(addressesOf(groups), unusable)) {
+        if (!unusable.isEmpty() && Collections.disjoint(addressesOf(groups), unusable)) {
             unusable = Set.of();
         }
     }
