@@ -56,12 +56,6 @@
         <palantir-java-format.version>2.103.0</palantir-java-format.version>
 
         <javac.lint>-Xlint:all,-processing,-serial</javac.lint>
-        <errorprone.flags>-XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/target/generated-(test-)?sources/.*</errorprone.flags>
-        <!-- Checking the tests too takes two minutes, so it needs -Pall-tests or an empty value. -->
-        <errorprone.test.flags>-XepDisableAllChecks</errorprone.test.flags>
-        <!-- Checking the format of a fresh clone takes 45 s, so it needs -Pall-tests or the value "verify". -->
-        <format.phase>none</format.phase>
-        <nullaway.flags>-Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true</nullaway.flags>
 
         <!--
             Missing or broken Javadoc of what is public or protected fails the compilation in modules that set doclint to
@@ -197,10 +191,8 @@
                     <version>3.5.0</version>
                 </plugin>
                 <!--
-                    Main sources are checked by Error Prone, and by NullAway in @NullMarked packages.
-                    A module adds processors or arguments by appending:
+                    A module adds processors or arguments by appending, so that those of the profile "lint" stay:
                     <annotationProcessorPaths combine.children="append">, <compilerArgs combine.children="append">.
-                    The javac packages that Error Prone opens are in .mvn/jvm.config.
                 -->
                 <plugin>
                     <artifactId>maven-compiler-plugin</artifactId>
@@ -209,21 +201,7 @@
                         <parameters>true</parameters>
                         <compilerArgs>
                             <arg>${javac.lint}</arg>
-                            <arg>-XDcompilePolicy=simple</arg>
-                            <arg>--should-stop=ifError=FLOW</arg>
                         </compilerArgs>
-                        <annotationProcessorPaths>
-                            <path>
-                                <groupId>com.google.errorprone</groupId>
-                                <artifactId>error_prone_core</artifactId>
-                                <version>${errorprone.version}</version>
-                            </path>
-                            <path>
-                                <groupId>com.uber.nullaway</groupId>
-                                <artifactId>nullaway</artifactId>
-                                <version>${nullaway.version}</version>
-                            </path>
-                        </annotationProcessorPaths>
                     </configuration>
                     <executions>
                         <execution>
@@ -233,15 +211,6 @@
                                     <arg>${doclint}</arg>
                                     <!-- These are public only for other packages of ours, so Javadoc need not repeat their signatures. -->
                                     <arg>-Xdoclint/package:-io.gossip.internal.*,-io.gossip.memberlist.internal,-io.gossip.memberlist.internal.*,-io.gossip.runtime.internal,-io.gossip.serf.internal,-io.gossip.serf.internal.*,-io.gossip.spring.boot.internal,-io.gossip.spring.boot.loadbalancer.internal,-io.gossip.spring.boot.loadbalancer.internal.*</arg>
-                                    <arg>-Xplugin:ErrorProne ${errorprone.flags} ${nullaway.flags}</arg>
-                                </compilerArgs>
-                            </configuration>
-                        </execution>
-                        <execution>
-                            <id>default-testCompile</id>
-                            <configuration>
-                                <compilerArgs combine.children="append">
-                                    <arg>-Xplugin:ErrorProne ${errorprone.flags} ${errorprone.test.flags} -XepCompilingTestOnlyCode -Xep:NullAway:OFF -Xep:FutureReturnValueIgnored:OFF</arg>
                                 </compilerArgs>
                             </configuration>
                         </execution>
@@ -389,15 +358,6 @@
                             </format>
                         </formats>
                     </configuration>
-                    <executions>
-                        <execution>
-                            <id>format</id>
-                            <phase>${format.phase}</phase>
-                            <goals>
-                                <goal>check</goal>
-                            </goals>
-                        </execution>
-                    </executions>
                 </plugin>
             </plugins>
         </pluginManagement>
@@ -408,30 +368,93 @@
             <plugin>
                 <artifactId>maven-failsafe-plugin</artifactId>
             </plugin>
-            <plugin>
-                <groupId>com.diffplug.spotless</groupId>
-                <artifactId>spotless-maven-plugin</artifactId>
-            </plugin>
         </plugins>
     </build>
 
     <profiles>
-        <!-- Adds the tests tagged as slow, Error Prone for the sources of tests, and the check of the format, as in CI. -->
+        <!-- Adds the tests tagged as slow. -->
         <profile>
             <id>all-tests</id>
             <properties>
                 <excluded.tests>none</excluded.tests>
-                <errorprone.test.flags />
-                <format.phase>verify</format.phase>
             </properties>
         </profile>
-        <!-- For release/cut: sources, POMs without the settings of this build, and none of the checks that CI has made. -->
+        <!--
+            Static analysis, which takes three times as long as compiling: mvn clean test-compile -Plint
+            Error Prone checks all sources, NullAway the main sources of @NullMarked packages, and Spotless the format.
+            The javac packages that Error Prone opens are in .mvn/jvm.config.
+        -->
+        <profile>
+            <id>lint</id>
+            <properties>
+                <errorprone>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/target/generated-(test-)?sources/.*</errorprone>
+            </properties>
+            <build>
+                <pluginManagement>
+                    <plugins>
+                        <plugin>
+                            <artifactId>maven-compiler-plugin</artifactId>
+                            <configuration>
+                                <compilerArgs combine.children="append">
+                                    <arg>-XDcompilePolicy=simple</arg>
+                                    <arg>--should-stop=ifError=FLOW</arg>
+                                </compilerArgs>
+                                <annotationProcessorPaths>
+                                    <path>
+                                        <groupId>com.google.errorprone</groupId>
+                                        <artifactId>error_prone_core</artifactId>
+                                        <version>${errorprone.version}</version>
+                                    </path>
+                                    <path>
+                                        <groupId>com.uber.nullaway</groupId>
+                                        <artifactId>nullaway</artifactId>
+                                        <version>${nullaway.version}</version>
+                                    </path>
+                                </annotationProcessorPaths>
+                            </configuration>
+                            <executions>
+                                <execution>
+                                    <id>default-compile</id>
+                                    <configuration>
+                                        <compilerArgs combine.children="append">
+                                            <arg>${errorprone} -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true</arg>
+                                        </compilerArgs>
+                                    </configuration>
+                                </execution>
+                                <execution>
+                                    <id>default-testCompile</id>
+                                    <configuration>
+                                        <compilerArgs combine.children="append">
+                                            <arg>${errorprone} -XepCompilingTestOnlyCode -Xep:NullAway:OFF -Xep:FutureReturnValueIgnored:OFF</arg>
+                                        </compilerArgs>
+                                    </configuration>
+                                </execution>
+                            </executions>
+                        </plugin>
+                    </plugins>
+                </pluginManagement>
+                <plugins>
+                    <plugin>
+                        <groupId>com.diffplug.spotless</groupId>
+                        <artifactId>spotless-maven-plugin</artifactId>
+                        <executions>
+                            <execution>
+                                <id>format</id>
+                                <phase>validate</phase>
+                                <goals>
+                                    <goal>check</goal>
+                                </goals>
+                            </execution>
+                        </executions>
+                    </plugin>
+                </plugins>
+            </build>
+        </profile>
+        <!-- For release/cut: sources, POMs without the settings of this build, and no tests, which CI has run. -->
         <profile>
             <id>release</id>
             <properties>
                 <maven.test.skip>true</maven.test.skip>
-                <errorprone.flags>-XepDisableAllChecks</errorprone.flags>
-                <nullaway.flags />
             </properties>
             <build>
                 <plugins>
