@@ -1,5 +1,7 @@
 package io.gossip.compatibility;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -33,6 +35,16 @@ record Agent(String name, Path jar, Path directory) {
 
         Http eureka(String... headers) throws IOException {
             return new Http(name, "http://127.0.0.1:" + logged("Eureka server on port (\\d+) "), headers);
+        }
+
+        Http export(String... headers) throws IOException {
+            return new Http(name, "https://127.0.0.1:" + logged("Exporting .* on HTTPS port (\\d+)\\R"), headers);
+        }
+
+        String file() throws IOException {
+            Path file = folder.resolve("cluster.json");
+            assertThat(file).exists();
+            return Files.readString(file);
         }
 
         private String logged(String regex) throws IOException {
@@ -89,6 +101,52 @@ record Agent(String name, Path jar, Path directory) {
                 server.port=-1
                 """.formatted(backend.port()));
         return start("tcp", withKey(node("tcp", seeds)));
+    }
+
+    /** A sidecar in the cluster {@code west}. It exports {@code billing}, and a gateway in place of {@code ledger}. */
+    Running exporter(String seeds, String service, Backend backend, Path keystore) throws IOException {
+        return region(
+                "exporter", "west", seeds, keystore, """
+                gossip.zone=a
+                gossip.registration.service-name=%s
+                gossip.registration.metadata.version=3
+                gossip.agent.check=http://localhost:%d/health
+                gossip.agent.check-interval=100ms
+                gossip.agent.check-timeout=1h
+                gossip.agent.export.services=billing, ledger
+                gossip.agent.export.gateways.ledger=https://127.0.0.1:8443
+                gossip.agent.export.address=127.0.0.1
+                gossip.agent.export.port=0
+                gossip.agent.export.ssl-bundle=regions
+                gossip.agent.export.password=%s
+                """.formatted(service, backend.port(), MixedRegions.PASSWORD));
+    }
+
+    /** An agent of the cluster {@code east}. Its import is named {@code by-old} or {@code by-new}. */
+    Running importer(String seeds, Running exporter, Path keystore) throws IOException {
+        return region("importer", "east", seeds, keystore, """
+                gossip.agent.file=cluster.json
+                gossip.agent.imports.by-%1$s.urls=%2$s
+                gossip.agent.imports.by-%1$s.services=billing, ledger
+                gossip.agent.imports.by-%1$s.ssl-bundle=regions
+                gossip.agent.imports.by-%1$s.password=%3$s
+                """.formatted(
+                        name, exporter.export().url(), MixedRegions.PASSWORD));
+    }
+
+    private Running region(String role, String label, String seeds, Path keystore, String properties)
+            throws IOException {
+        Files.writeString(
+                folder(role).resolve("gossip-agent.properties"),
+                properties + """
+                server.port=0
+                gossip.node-name=%1$s-%2$s
+                spring.ssl.bundle.jks.regions.keystore.location=file:%3$s
+                spring.ssl.bundle.jks.regions.keystore.password=%4$s
+                spring.ssl.bundle.jks.regions.truststore.location=file:%3$s
+                spring.ssl.bundle.jks.regions.truststore.password=%4$s
+                """.formatted(name, role, keystore, MixedRegions.PASSWORD));
+        return start(role, withKey(java(seeds, label)));
     }
 
     /** Its log has only the standard output. */

@@ -7,7 +7,10 @@ import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 
-/** The process that sidecars check, and the Eureka server that they replace. That server lists the application {@code LEGACY}. */
+/**
+ * An instance that shops call, the process that sidecars check, and the Eureka server that they replace. That server lists the application
+ * {@code LEGACY}.
+ */
 final class Backend implements AutoCloseable {
 
     private final HttpServer server = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
@@ -17,6 +20,7 @@ final class Backend implements AutoCloseable {
         String registry = "{\"applications\": {\"application\": [{\"name\": \"LEGACY\", \"instance\": [%s]}]}}"
                 .formatted(MixedEureka.instance("LEGACY"));
         server.createContext("/health", exchange -> answer(exchange, healthy ? 200 : 503, "{}"));
+        server.createContext("/port", exchange -> answer(exchange, 200, Integer.toString(port())));
         server.createContext("/eureka/", exchange -> answer(exchange, 200, registry));
         server.start();
     }
@@ -27,6 +31,10 @@ final class Backend implements AutoCloseable {
 
     void failChecks() {
         healthy = false;
+    }
+
+    void passChecks() {
+        healthy = true;
     }
 
     private static void answer(HttpExchange exchange, int status, String json) throws IOException {

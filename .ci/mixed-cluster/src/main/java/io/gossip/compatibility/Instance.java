@@ -18,7 +18,7 @@ final class Instance implements AutoCloseable {
     private final Http http;
     private final String address;
 
-    Instance(String name, String classPath, String seed, Path directory) throws IOException {
+    Instance(String name, String classPath, String seed, Path directory, List<String> options) throws IOException {
         this.name = name;
         ProcessBuilder command = Jvm.java(
                 "-cp",
@@ -42,6 +42,7 @@ final class Instance implements AutoCloseable {
                 "--gossip.snapshot-file=" + directory.resolve(name + ".snapshot"),
                 "--gossip.registration.instance-id=" + name + "-1",
                 "--gossip.registration.metadata.version=3");
+        command.command().addAll(options);
         jvm = new Jvm(command, directory.resolve(name + ".log"));
         Matcher ready = jvm.awaitLog(READY);
         http = new Http(name, "http://127.0.0.1:" + ready.group(1));

@@ -8,7 +8,6 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.http.HttpResponse;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -102,7 +101,7 @@ public final class MixedAgents {
         MixedEureka.compareRegistries(oldSeed, newSeed);
         awaitService(sidecars, "AT-OLD", "AT-OLD-1:8080");
         awaitService(sidecars, "AT-NEW", "AT-NEW-1:8080");
-        assertOffersAll("the file", () -> Fields.ofJson(file(oldSidecar)), () -> Fields.ofJson(file(newSidecar)));
+        assertOffersAll("the file", () -> Fields.ofJson(oldSidecar.file()), () -> Fields.ofJson(newSidecar.file()));
         compareEndpoints(oldSeed.web(), newSeed.web());
 
         stop(oldTcp, newTcp);
@@ -202,11 +201,11 @@ public final class MixedAgents {
     }
 
     /** Waits until the files of these agents have exactly these instances, each given as {@code id:port}. */
-    private static void awaitService(List<Running> writers, String service, String... expected) {
+    static void awaitService(List<Running> writers, String service, String... expected) {
         for (Running writer : writers) {
             await().untilAsserted(() -> {
                 JsonNode instances = JsonMapper.shared()
-                        .readTree(file(writer))
+                        .readTree(writer.file())
                         .path("services")
                         .path(service);
                 assertThat(instances
@@ -218,18 +217,12 @@ public final class MixedAgents {
         }
     }
 
-    private static void stop(Running old, Running upgraded) throws Exception {
+    static void stop(Running old, Running upgraded) throws Exception {
         old.jvm().process().destroy();
         upgraded.jvm().process().destroy();
         assertThat(upgraded.jvm().awaitExitStatus())
                 .as("the exit status of %s", upgraded.name())
                 .isEqualTo(old.jvm().awaitExitStatus());
-    }
-
-    private static String file(Running writer) throws IOException {
-        Path file = writer.folder().resolve("cluster.json");
-        assertThat(file).exists();
-        return Files.readString(file);
     }
 
     /** The status, the media type, and where a redirection leads. */
@@ -254,7 +247,7 @@ public final class MixedAgents {
         return lines;
     }
 
-    private static List<String> metrics(Http agent) throws Exception {
+    static List<String> metrics(Http agent) throws Exception {
         return METRIC.matcher(agent.get("/actuator/prometheus"))
                 .results()
                 .flatMap(metric -> Stream.concat(

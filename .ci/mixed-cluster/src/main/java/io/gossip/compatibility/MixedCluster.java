@@ -36,14 +36,16 @@ public final class MixedCluster {
         Awaitility.setDefaultTimeout(Duration.ofSeconds(30));
         assertThat(properties(args[2])).as("properties and their defaults").containsAll(properties(args[1]));
 
-        try (Instance old = new Instance("old", args[1], "", directory)) {
-            Instance upgraded = new Instance("new", args[2], old.address(), directory);
+        try (MixedRouting routing = new MixedRouting(properties(args[1]));
+                Instance old = new Instance("old", args[1], "", directory, routing.options())) {
+            Instance upgraded = new Instance("new", args[2], old.address(), directory, routing.options());
             try (upgraded) {
                 findAndCall(upgraded, old);
                 findAndCall(old, upgraded);
                 long quiet = System.nanoTime() + STREAM_TIMEOUT_HAS_PASSED.toNanos();
                 sendMessages(upgraded, old);
                 sendMessages(old, upgraded);
+                routing.compare(old, upgraded);
                 compareActuators(old, upgraded);
                 TimeUnit.NANOSECONDS.sleep(quiet - System.nanoTime());
                 assertThat(upgraded.get("/rejected"))

@@ -128,6 +128,20 @@ public class Shop implements GossipQueryHandler {
                 template.postForObject(url + "/orders", "milk", String.class));
     }
 
+    /** Makes one call for each key, and returns the ports that have answered. An empty key is none. */
+    @PostMapping("/route/{service}")
+    List<String> route(@PathVariable String service, @RequestBody List<String> keys) {
+        RestClient client =
+                context.getBean("balancedClients", RestClient.Builder.class).build();
+        return keys.stream()
+                .map(key -> client.get()
+                        .uri("http://" + service + "/port")
+                        .header("X-Product", key)
+                        .retrieve()
+                        .body(String.class))
+                .toList();
+    }
+
     @PostMapping("/event")
     void sendEvent() {
         serf().sendEvent("deploy", bytes(name())).join();
