@@ -17,7 +17,7 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Clusters with all kinds of faults, one for each seed. CI has many more and larger ones, and {@code -Pall-tests,nightly} thousands. */
+/** Clusters with all kinds of faults, one for each seed. {@code .ci/nightly} has many more and larger ones, and {@code -Pall-tests,nightly} thousands. */
 @Tag("slow")
 class ChaosSweepTest {
 
