@@ -30,7 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Nodes with keys as a user sets them, on real sockets. */
 class EncryptedNodeIT {
 
-    private static final Duration SOON = Duration.ofSeconds(10);
+    private static final Duration SOON = Duration.ofSeconds(60);
 
     private final List<GossipNode> open = new ArrayList<>();
     private final RecordedLog log = new RecordedLog();

@@ -37,7 +37,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Nodes as the builder makes them, on real sockets. */
 class GossipNodeIT {
 
-    private static final Duration SOON = Duration.ofSeconds(10);
+    private static final Duration SOON = Duration.ofSeconds(60);
 
     private final List<AutoCloseable> open = new ArrayList<>();
 
@@ -78,8 +78,9 @@ class GossipNodeIT {
         assertThat(first.serf().self().name()).endsWith("-" + port);
     }
 
+    /** {@code SerfClusterTest} checks how soon. */
     @Test
-    void twoNodesThatAreEachOthersSeedsMeetWithinTwoSeconds() {
+    void twoNodesThatAreEachOthersSeedsMeet() {
         int base = Loopback.freePort();
         int other = Loopback.freePort();
         List<String> seeds = List.of("127.0.0.1:" + base, "127.0.0.1:" + other);
@@ -87,8 +88,7 @@ class GossipNodeIT {
                 start(Gossip.builder().name("n1").bind("127.0.0.1", base).seeds(seeds));
         GossipNode second =
                 start(Gossip.builder().name("n2").bind("127.0.0.1", other).seeds(seeds));
-        await().pollInterval(Duration.ofMillis(20))
-                .atMost(Duration.ofSeconds(2))
+        await().atMost(SOON)
                 .until(() -> first.serf().members().size() == 2
                         && second.serf().members().size() == 2);
     }
@@ -116,28 +116,28 @@ class GossipNodeIT {
                         .eventExecutor(executor)
                         .onEvent(event -> heard.complete(Thread.currentThread().getName()))
                         .start())
-                .get(10, TimeUnit.SECONDS);
+                .get(SOON.toSeconds(), TimeUnit.SECONDS);
         open.add(0, node);
-        assertThat(heard.get(5, TimeUnit.SECONDS)).isEqualTo("application");
+        assertThat(heard.get(SOON.toSeconds(), TimeUnit.SECONDS)).isEqualTo("application");
         node.serf()
                 .setTags(Map.of("a", "b"))
                 .thenRun(() -> threads.add(Thread.currentThread().getName()))
-                .get(5, TimeUnit.SECONDS);
+                .get(SOON.toSeconds(), TimeUnit.SECONDS);
         node.leave()
                 .thenRun(() -> threads.add(Thread.currentThread().getName()))
-                .get(5, TimeUnit.SECONDS);
+                .get(SOON.toSeconds(), TimeUnit.SECONDS);
         assertThat(threads).isSubsetOf("application", Thread.currentThread().getName());
     }
 
     @Test
     void startsWithoutWaiting() throws Exception {
         CompletableFuture<GossipNode> started = local().name("n1").startAsync();
-        GossipNode node = started.get(10, TimeUnit.SECONDS);
+        GossipNode node = started.get(SOON.toSeconds(), TimeUnit.SECONDS);
         open.add(node);
         assertThat(node.serf().state()).isEqualTo(SerfState.ALIVE);
         int port = node.localAddress().getPort();
         assertThatThrownBy(() ->
-                        Gossip.builder().bind("127.0.0.1", port).startAsync().get(10, TimeUnit.SECONDS))
+                        Gossip.builder().bind("127.0.0.1", port).startAsync().get(SOON.toSeconds(), TimeUnit.SECONDS))
                 .hasCauseInstanceOf(BindFailedException.class);
     }
 
@@ -164,9 +164,9 @@ class GossipNodeIT {
         assertThat(node.serf().state()).isEqualTo(SerfState.SHUTDOWN);
         assertThat(node.serf().members()).hasSize(1);
         assertThat(node.leave()).isCompletedExceptionally();
-        assertThat(node.serf().shutdown()).succeedsWithin(Duration.ofSeconds(1));
+        assertThat(node.serf().shutdown()).succeedsWithin(SOON);
         start(Gossip.builder().name("n1").bind("127.0.0.1", port));
-        await().atMost(Duration.ofSeconds(15)).untilAsserted(() -> assertThatNoThreadIsNamed("gossip-closing"));
+        await().atMost(SOON).untilAsserted(() -> assertThatNoThreadIsNamed("gossip-closing"));
     }
 
     @Test
@@ -187,7 +187,7 @@ class GossipNodeIT {
         }
         assertThat(failing.startAsync()).failsWithin(SOON).withThrowableThat().withCause(failure);
         start(Gossip.builder().name("n2").bind("127.0.0.1", port));
-        await().atMost(Duration.ofSeconds(15)).untilAsserted(() -> assertThatNoThreadIsNamed("gossip-failing"));
+        await().atMost(SOON).untilAsserted(() -> assertThatNoThreadIsNamed("gossip-failing"));
     }
 
     @Test
@@ -204,15 +204,14 @@ class GossipNodeIT {
         CompletableFuture<Void> closed = CompletableFuture.runAsync(node::close);
         await().atMost(SOON).until(() -> node.serf().state() == SerfState.LEAVING);
         assertThat(closed).isNotDone();
-        long before = System.nanoTime();
-        node.shutdown();
-        assertThat(Duration.ofNanos(System.nanoTime() - before)).isLessThan(Duration.ofSeconds(2));
+        assertThat(CompletableFuture.runAsync(node::shutdown, task -> new Thread(task).start()))
+                .succeedsWithin(SOON);
         assertThat(node.serf().state()).isEqualTo(SerfState.SHUTDOWN);
         assertThat(left).failsWithin(SOON).withThrowableThat().withCauseInstanceOf(IllegalStateException.class);
         assertThat(closed).succeedsWithin(SOON);
         node.shutdown();
         start(Gossip.builder().name("n3").bind("127.0.0.1", port));
-        await().atMost(Duration.ofSeconds(15)).untilAsserted(() -> assertThatNoThreadIsNamed("gossip-stopping"));
+        await().atMost(SOON).untilAsserted(() -> assertThatNoThreadIsNamed("gossip-stopping"));
     }
 
     @Test

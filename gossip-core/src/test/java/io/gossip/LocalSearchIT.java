@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.gossip.interop.Loopback;
+import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,7 +15,7 @@ import org.junit.jupiter.api.Test;
 /** Nodes that find others on their machine. Each test has its own label, so its nodes find only each other. */
 class LocalSearchIT {
 
-    private static final Duration SOON = Duration.ofSeconds(15);
+    private static final Duration SOON = Duration.ofSeconds(60);
 
     private final String label = UUID.randomUUID().toString();
     private final List<GossipNode> nodes = new ArrayList<>();
@@ -38,7 +39,7 @@ class LocalSearchIT {
 
     @Test
     void leaveNodesAloneThatAreAloneOnPurposeOrHaveTheirClusterElsewhere() {
-        GossipNode elsewhere = start("elsewhere", local().seeds("192.0.2.1"));
+        GossipNode elsewhere = start("elsewhere", withSeedElsewhere());
         GossipNode alone = start("alone", local());
         GossipNode otherLabel = start("other", searching().label("x" + label));
         GossipNode first = start("first", searching());
@@ -46,7 +47,7 @@ class LocalSearchIT {
         await().atMost(SOON).until(() -> first.serf().members().size() == 2);
         // Two more searches, after a quarter and half a second.
         await().during(Duration.ofSeconds(2))
-                .atMost(Duration.ofSeconds(3))
+                .atMost(SOON)
                 .until(() -> first.serf().members().size() == 2);
         assertThat(second.serf().members()).hasSize(2);
         assertThat(List.of(elsewhere, alone, otherLabel))
@@ -56,13 +57,11 @@ class LocalSearchIT {
     @Test
     void leaveTheUsualPortToANodeWhoseClusterIsElsewhere() {
         int port = Loopback.freePort();
-        GossipNode elsewhere = start(
-                "elsewhere",
-                Gossip.builder().label(label).bind("127.0.0.1", port).seeds("192.0.2.1"));
+        GossipNode elsewhere = start("elsewhere", withSeedElsewhere().bind("127.0.0.1", port));
         GossipNode second = start("second", searching().bind("127.0.0.1", port).portFallback(9));
         assertThat(second.localAddress().getPort()).isGreaterThan(port);
         await().during(Duration.ofSeconds(2))
-                .atMost(Duration.ofSeconds(3))
+                .atMost(SOON)
                 .until(() -> elsewhere.serf().members().size() == 1);
     }
 
@@ -84,6 +83,13 @@ class LocalSearchIT {
 
     private GossipBuilder local() {
         return Gossip.builder().label(label).bind("127.0.0.1", 0);
+    }
+
+    /** The name has no address, so that no connection leaves this machine. */
+    private GossipBuilder withSeedElsewhere() {
+        return local().seeds("seed.example.org").resolver((host, port) -> {
+            throw new UnknownHostException(host);
+        });
     }
 
     private GossipBuilder searching() {

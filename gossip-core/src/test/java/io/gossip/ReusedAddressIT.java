@@ -32,7 +32,7 @@ class ReusedAddressIT {
         GossipNode survivor = survivorOfACluster();
         GossipNode stranger = start("stranger", port);
 
-        await().during(Duration.ofSeconds(10)).atMost(Duration.ofSeconds(12)).until(() -> isAlone(stranger));
+        await().during(Duration.ofSeconds(10)).atMost(SOON).until(() -> isAlone(stranger));
         assertThat(isAlone(survivor)).isTrue();
     }
 

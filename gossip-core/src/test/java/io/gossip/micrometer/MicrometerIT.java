@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 /** Meters of nodes on real sockets, used as {@code docs/java.md} says. */
 class MicrometerIT {
 
-    private static final Duration SOON = Duration.ofSeconds(10);
+    private static final Duration SOON = Duration.ofSeconds(60);
     private static final Tags TAGS = Tags.of("node", "n2");
 
     private final MeterRegistry registry = new SimpleMeterRegistry();

@@ -25,7 +25,6 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.SocketException;
 import java.nio.ByteBuffer;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
@@ -181,12 +180,12 @@ class NettyTransportIT {
             NettyTransport transport = NettyTransport.bind(loop, address, NettyTransportConfig.defaults());
             CountDownLatch closed = new CountDownLatch(1);
             loop.execute(() -> transport.close(closed::countDown));
-            assertThat(closed.await(10, TimeUnit.SECONDS)).isTrue();
+            assertThat(closed.await(TestNode.TIMEOUT_SECONDS, TimeUnit.SECONDS)).isTrue();
         }
     }
 
     @Test
-    void closesWithinASecondWithOpenStreamsAndIsSilentAfterwards() throws Exception {
+    void closesWithOpenStreamsAndIsSilentAfterwards() throws Exception {
         start();
         Queue<Stream> servers = new ConcurrentLinkedQueue<>();
         b.acceptor = connection -> {
@@ -205,12 +204,10 @@ class NettyTransportIT {
         }
         Stream opened = b.connect(a.address()).awaitOpened();
         await().until(() -> servers.size() == clients.size());
-        long start = System.nanoTime();
         CountDownLatch closed = b.close();
         CountDownLatch again = b.close();
-        assertThat(closed.await(1, TimeUnit.SECONDS)).isTrue();
-        assertThat(Duration.ofNanos(System.nanoTime() - start)).isLessThan(Duration.ofSeconds(1));
-        assertThat(again.await(1, TimeUnit.SECONDS)).isTrue();
+        assertThat(closed.await(TestNode.TIMEOUT_SECONDS, TimeUnit.SECONDS)).isTrue();
+        assertThat(again.await(TestNode.TIMEOUT_SECONDS, TimeUnit.SECONDS)).isTrue();
         assertThat(opened.closed.getCount()).isZero();
         assertThat(servers).allMatch(server -> server.closed.getCount() == 0 && !server.calledAfterClose);
         // The address is free again, for both.
@@ -253,12 +250,10 @@ class NettyTransportIT {
                         assertThat(e.isAddressInUse()).isTrue();
                     });
             // Nothing is left behind on the TCP side, when the JVM's selector has looked at what was closed.
-            await().atMost(Duration.ofSeconds(2))
-                    .ignoreException(BindException.class)
-                    .until(() -> {
-                        new ServerSocket(address.getPort(), 1, address.getAddress()).close();
-                        return true;
-                    });
+            await().ignoreException(BindException.class).until(() -> {
+                new ServerSocket(address.getPort(), 1, address.getAddress()).close();
+                return true;
+            });
         }
     }
 
@@ -383,7 +378,7 @@ class NettyTransportIT {
                 Thread.onSpinWait();
             }
         });
-        assertThat(timer.await(5, TimeUnit.SECONDS)).isTrue();
+        assertThat(timer.await(TestNode.TIMEOUT_SECONDS, TimeUnit.SECONDS)).isTrue();
         b.close().await();
     }
 

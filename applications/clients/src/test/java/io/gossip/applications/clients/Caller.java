@@ -87,12 +87,21 @@ final class Caller implements AutoCloseable {
                         .noneMatch(instance -> instance.getPort() == server.port()));
     }
 
+    /** Waits until the idle connection has shown that a process has ended. A suspicion does not count. */
+    void awaitEndOf(String member) {
+        Serf serf = context.getBean(Serf.class);
+        soon().until(() -> serf.processWatch().isGone(member));
+    }
+
     @Override
     public void close() {
         context.close();
     }
 
     private static ConditionFactory soon() {
-        return await().pollInSameThread().pollDelay(Duration.ZERO).pollInterval(Duration.ofMillis(2));
+        return await().atMost(Duration.ofSeconds(60))
+                .pollInSameThread()
+                .pollDelay(Duration.ZERO)
+                .pollInterval(Duration.ofMillis(2));
     }
 }

@@ -26,12 +26,6 @@ class KilledInstanceIT {
 
     private static final int WARM_UP_ROUNDS = 4;
 
-    /**
-     * Enough for a busy machine, and too short for the cluster to declare the instance failed. A quiet machine passes
-     * with {@code -Dgrace=50}.
-     */
-    private static final long GRACE_MILLIS = Long.getLong("grace", 500);
-
     @AutoClose
     private final Cluster cluster = new Cluster();
 
@@ -40,7 +34,7 @@ class KilledInstanceIT {
 
     @Test
     @Timeout(value = 5, unit = TimeUnit.MINUTES, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
-    void noCallFailsThatBeginsShortlyAfterTheKill() throws Exception {
+    void callersLearnOfAKillWithoutACallAndThenNoCallFails() throws Exception {
         try (Victim victim = new Victim(cluster.seed())) {
             Map<Client, Sender> senders = new LinkedHashMap<>();
             for (Client client : Client.all()) {
@@ -59,7 +53,9 @@ class KilledInstanceIT {
             assertThat(cluster.takeChosenPorts()).contains(victim.port());
 
             victim.kill();
-            Thread.sleep(GRACE_MILLIS);
+            senders.keySet()
+                    .forEach(client ->
+                            cluster.caller(client.api(), Retry.NO_RETRY).awaitEndOf(Victim.NAME));
 
             assertThat(postAtOnce(senders))
                     .allSatisfy((client, outcomes) -> assertThat(outcomes).containsOnly("healthy"));

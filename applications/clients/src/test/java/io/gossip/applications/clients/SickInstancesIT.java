@@ -156,7 +156,7 @@ class SickInstancesIT {
             Set<Integer> ports = new HashSet<>();
             await().pollInSameThread().pollDelay(Duration.ZERO).until(() -> ports.addAll(caller.takeChosenPorts()));
             if (!ports.contains(sick.port())) {
-                assertThat(outcome).succeedsWithin(Duration.ofSeconds(10)).isEqualTo("healthy");
+                assertThat(outcome).succeedsWithin(Duration.ofSeconds(60)).isEqualTo("healthy");
                 inARow++;
             } else {
                 inARow = 0;

@@ -2,7 +2,6 @@ package io.gossip.applications.clients;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -32,7 +31,7 @@ class ZonesIT {
 
     @Test
     @Timeout(value = 5, unit = TimeUnit.MINUTES, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
-    void aSecondAfterTwoInstancesOfAZoneAreKilledTheSurvivorIsNotOverloaded() throws Exception {
+    void afterTwoInstancesOfAZoneAreKilledTheSurvivorIsNotOverloaded() throws Exception {
         String seed = startInstance("survivor", "a").address();
         for (String name : List.of("b1", "b2", "b3", "c1", "c2", "c3")) {
             startInstance(name, name.substring(0, 1), seed);
@@ -43,10 +42,7 @@ class ZonesIT {
         assertThat(callInEachZone(6)).contains("survivor", Victim.NAME);
 
         victims.forEach(Victim::kill);
-        long killed = System.nanoTime();
-        while (System.nanoTime() - killed < Duration.ofSeconds(1).toNanos()) {
-            callInEachZone(1);
-        }
+        callInEachZone(6); // each victim has had its turn
 
         List<String> answers = callInEachZone(140);
         double load = 7.0 * Collections.frequency(answers, "survivor") / answers.size();

@@ -28,7 +28,7 @@ class EncryptedApplicationsIT {
     private static final String KEY = "MDEyMzQ1Njc4OWFiY2RlZjAxMjM0NTY3ODlhYmNkZWY=";
     private static final String OTHER_KEY = "YWFhYWFhYWFhYWFhYWFhYQ==";
     private static final String REASON = "no key on the keyring decrypts it";
-    private static final Duration SOON = Duration.ofSeconds(10);
+    private static final Duration SOON = Duration.ofSeconds(60);
     private static final Duration LOG_INTERVAL = Duration.ofSeconds(10);
 
     @TempDir

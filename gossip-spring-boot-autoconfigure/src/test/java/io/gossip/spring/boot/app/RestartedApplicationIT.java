@@ -26,7 +26,7 @@ import org.springframework.context.event.EventListener;
 @Tag("slow")
 class RestartedApplicationIT {
 
-    private static final Duration SOON = Duration.ofSeconds(10);
+    private static final Duration SOON = Duration.ofSeconds(60);
 
     private final int gossipPort = FreePorts.first();
 

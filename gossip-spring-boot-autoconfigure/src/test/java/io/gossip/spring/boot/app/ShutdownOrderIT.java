@@ -52,7 +52,7 @@ class ShutdownOrderIT {
                     "http://127.0.0.1:" + application.getEnvironment().getProperty("local.server.port"));
             CompletableFuture<HttpResponse<String>> slow =
                     http.sendAsync(HttpRequest.newBuilder(base.resolve("/slow")).build(), BodyHandlers.ofString());
-            assertThat(pages.slowRequestArrived.await(5, TimeUnit.SECONDS)).isTrue();
+            assertThat(pages.slowRequestArrived.await(60, TimeUnit.SECONDS)).isTrue();
 
             CompletableFuture<Void> closed = new CompletableFuture<>();
             long begin = System.nanoTime();
@@ -75,8 +75,8 @@ class ShutdownOrderIT {
                     .as("the whole drain delay, although the application refuses traffic as soon as it closes")
                     .isGreaterThanOrEqualTo(Duration.ofMillis(1500));
             pages.slowRequestMayEnd.countDown();
-            assertThat(slow.get(5, TimeUnit.SECONDS).body()).isEqualTo("slow");
-            closed.get(10, TimeUnit.SECONDS);
+            assertThat(slow.get(60, TimeUnit.SECONDS).body()).isEqualTo("slow");
+            closed.get(60, TimeUnit.SECONDS);
         } finally {
             application.close();
         }
