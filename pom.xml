@@ -386,6 +386,9 @@
         -->
         <profile>
             <id>lint</id>
+            <modules>
+                <module>applications</module>
+            </modules>
             <properties>
                 <errorprone>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/target/generated-(test-)?sources/.*</errorprone>
             </properties>

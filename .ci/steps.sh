@@ -7,6 +7,8 @@ cd "$(dirname "${BASH_SOURCE[0]}")/.."
 export PATH="$PATH:/usr/sbin:/sbin"
 # A log and no terminal: no progress bars (Maven 3.9 and later read MAVEN_ARGS) and no colours.
 export MAVEN_ARGS="${MAVEN_ARGS:-} --batch-mode" MAVEN_OPTS="${MAVEN_OPTS:-} -Djansi.mode=strip"
+# Two builds may download the same file at once. With this, each has a temporary file of its own.
+MAVEN_OPTS+=" -Daether.connector.resumeDownloads=false"
 
 # More than twice what the longest step takes.
 step_timeout=1500
@@ -111,9 +113,28 @@ failed_tests() {
         -exec grep -h -A 5 -E '^io\..*<<< (FAILURE|ERROR)!$' {} + | cut -c 1-300 | sed -n 1,36p || true
 }
 
+# Starts the step in the variable `background_step` before its turn. It gets only the processor time that nothing else wants, so it does
+# not delay the tests that run in real time. It may stand still for minutes, so it must have no deadlines.
+start_in_background() {
+    (chrt --idle --pid 0 $BASHPID && "step_$background_step") >"$scratch/background.log" 2>&1 &
+    background=$!
+}
+
+# Runs the current step, or waits for its end if it has been started.
+finish_step() {
+    if [[ "$current" == "${background_step:-}" ]]; then
+        wait "$background"
+        status=$?
+        cat "$scratch/background.log"
+    else
+        (set -e; "step_${current//[-.]/_}")
+        status=$?
+    fi
+}
+
 # run_steps [NAME...]: runs the named steps, or all in the array `steps`. A failed step does not keep the later ones from running.
 run_steps() {
-    local current began status watchdog durations=() failed=()
+    local current began status watchdog background durations=() failed=()
     (($# > 0)) || set -- "${steps[@]}"
     for current in "$@"; do
         if [[ " ${steps[*]} " != *" $current "* ]]; then
@@ -123,12 +144,15 @@ run_steps() {
     done
 
     scratch="$(mktemp -d)"
-    trap 'rm -rf "$scratch"' EXIT
+    trap 'pkill -f "$scratch" || true; rm -rf "$scratch"' EXIT # a build in the background ignores Ctrl-C
     touch "$scratch/started"
     mkdir -p "${test_times%/*}"
     : >"$test_times"
     need pgrep:procps
     mvn -version
+    if [[ -n "${background_step:-}" && " $* " == *" $background_step "* ]]; then
+        start_in_background
+    fi
 
     for current in "$@"; do
         printf '\n==> %s\n' "$current"
@@ -137,8 +161,7 @@ run_steps() {
         watchdog=$!
         # As the condition of an `if`, the step would go on after a command has failed.
         set +e
-        (set -e; "step_${current//[-.]/_}")
-        status=$?
+        finish_step
         set -e
         kill $watchdog 2>/dev/null || true
         if ((status != 0)); then
