@@ -35,7 +35,7 @@ class BoundedZonesTest {
 
         assertThat(busiest(calls, instances.length())).isCloseTo(busiest, within(0.02));
         long crossing = traffic.callers.stream()
-                .mapToLong(caller -> ((Caller.Starter) caller).service.zones().crossZoneCalls())
+                .mapToLong(caller -> ((HttpCaller) caller).service.zones().crossZoneCalls())
                 .sum();
         assertThat(100 - 100.0 * crossing / calls.size()).isCloseTo(percentStaying, within(1.0));
     }

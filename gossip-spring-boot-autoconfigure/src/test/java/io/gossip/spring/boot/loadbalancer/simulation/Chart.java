@@ -1,6 +1,5 @@
 package io.gossip.spring.boot.loadbalancer.simulation;
 
-import io.gossip.spring.boot.loadbalancer.simulation.RandomServicesTest.Result;
 import java.util.List;
 import java.util.Locale;
 
@@ -40,7 +39,7 @@ final class Chart {
 
     private Chart() {}
 
-    static String of(List<Result> services) {
+    static String of(List<Comparison> services) {
         StringBuilder svg =
                 new StringBuilder(HEAD.replace("COUNT", String.format(Locale.ROOT, "%,d", services.size())));
         for (int percent = 0; percent <= 100; percent += 25) {
@@ -49,13 +48,13 @@ final class Chart {
                     .append(label(LEFT - 8, y(percent) + 5, "end", percent));
         }
         svg.append(line(0, 0, 100, 100));
-        for (Result service : services) {
+        for (Comparison service : services) {
             svg.append(String.format(
                     Locale.ROOT,
                     "<circle%s cx=\"%.1f\" cy=\"%.1f\" r=\"2.5\"/>\n",
                     service.isWorse() ? " class=\"worse\"" : "",
-                    x(service.roundRobin()),
-                    y(service.ours())));
+                    x(service.roundRobin().lost()),
+                    y(service.ours().lost())));
         }
         return svg.append("</svg>\n").toString();
     }

@@ -6,6 +6,7 @@ import io.gossip.spring.boot.internal.SelfReport;
 import io.gossip.spring.boot.internal.ServedCalls;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.PriorityQueue;
 import org.springframework.cloud.client.ServiceInstance;
 
 /** A simulated server with a limited capacity. Times are in seconds. */
@@ -15,14 +16,26 @@ final class Instance {
     enum Overload {
         QUEUE,
         STATUS_503,
-        STATUS_429
+        STATUS_429,
+        /** They wait for one of a fixed number of workers, each of which is busy for as long as its call takes. */
+        WORKERS,
+        /** The capacity is a quota for each period. Once it is used up, all calls get 429 until the period ends. */
+        QUOTA;
+
+        boolean queues() {
+            return this == QUEUE || this == WORKERS;
+        }
     }
 
     record Answer(int status, double seconds) {}
 
     private static final double REFUSAL_SECONDS = 0.002;
 
+    /** A period of the quota lasts a minute, or longer if it would have fewer calls than this. */
+    private static final int SMALLEST_QUOTA = 100;
+
     final int number;
+    boolean ofFallback;
     int zone;
     int weight = 1;
 
@@ -31,6 +44,14 @@ final class Instance {
 
     double burst = 10;
     Overload overload = Overload.QUEUE;
+
+    /** The time of an average call, from which the number of workers follows. */
+    double usualSeconds = 0.005;
+
+    boolean refuses;
+
+    /** Whether its health check has failed since its start. */
+    boolean unready;
 
     double failureRate;
     double rejectionRate;
@@ -55,6 +76,9 @@ final class Instance {
     private final Traffic traffic;
     private final ServedCalls served;
     private final Map<String, String> reports = new HashMap<>();
+    private final PriorityQueue<Double> workersFreeAt = new PriorityQueue<>();
+    private long period;
+    private int usedQuota;
     private double backlog;
     private double lastCall;
     private boolean reportsErrors;
@@ -72,6 +96,9 @@ final class Instance {
 
     /** Works off a call even if its caller has given up. */
     Answer answer(Traffic.Kind kind, double luck, double now) {
+        if (refuses) {
+            return new Answer(502, REFUSAL_SECONDS);
+        }
         double rate = capacity / slowdown;
         if (now - lastCall > coolsAfter) {
             coldCalls = callsAfterRest;
@@ -81,8 +108,8 @@ final class Instance {
         if (luck < failureRate || 1 - luck < rejectionRate) {
             return new Answer(luck < failureRate ? 500 : 401, REFUSAL_SECONDS);
         }
-        double waits = Math.max(0, backlog - burst) / rate;
-        if (overload != Overload.QUEUE && backlog >= burst) {
+        double waits = overload == Overload.QUEUE ? Math.max(0, backlog - burst) / rate : 0;
+        if (overload == Overload.QUOTA ? !takeQuota(now) : !overload.queues() && backlog >= burst) {
             return new Answer(overload == Overload.STATUS_503 ? 503 : 429, REFUSAL_SECONDS);
         }
         if (waits < 3 * traffic.timeout) {
@@ -90,7 +117,45 @@ final class Instance {
         }
         double cold = coldCalls > 0 && coldCalls-- > 0 ? coldSeconds : 0;
         double stalls = stallSeconds > 0 ? Math.max(0, stallSeconds - (now + 2 * number) % 6) : 0;
-        return new Answer(kind.status(), waits + kind.seconds() * slowdown + addedSeconds + cold + stalls);
+        double work = kind.seconds() * slowdown + addedSeconds + cold + stalls;
+        return new Answer(kind.status(), (overload == Overload.WORKERS ? waitForWorker(work, now) : waits) + work);
+    }
+
+    private boolean takeQuota(double now) {
+        double length = Math.max(60, SMALLEST_QUOTA / capacity);
+        long current = (long) (now / length);
+        usedQuota = current == period ? usedQuota + 1 : 1;
+        period = current;
+        return usedQuota <= capacity * length;
+    }
+
+    /** A worker gives up a call, and the queue drops one, after three timeouts. */
+    private double waitForWorker(double work, double now) {
+        double longest = 3 * traffic.timeout;
+        boolean allBusy = workersFreeAt.size() >= Math.ceil(capacity * usualSeconds);
+        double waits = allBusy ? Math.max(0, workersFreeAt.element() - now) : 0;
+        if (waits < longest) {
+            if (allBusy) {
+                workersFreeAt.remove();
+            }
+            workersFreeAt.add(now + waits + Math.min(work, longest));
+        }
+        return waits;
+    }
+
+    /** Whether it has a fault that no caller could mistake for anything else. */
+    boolean isSick() {
+        return refuses || failureRate == 1 || addedSeconds > 0 || isUnhealthy();
+    }
+
+    boolean isUnhealthy() {
+        return "true".equals(reports.get(SelfReport.UNHEALTHY));
+    }
+
+    /** gRPC's connections show this at once. */
+    void refuse(boolean on) {
+        refuses = on;
+        traffic.connectionsChanged();
     }
 
     void served(int status) {
@@ -113,12 +178,12 @@ final class Instance {
         }
     }
 
-    ServiceInstance listing() {
+    ServiceInstance listing(String service) {
         Map<String, String> metadata = new HashMap<>(reports);
         metadata.put("zone", "zone" + zone);
         metadata.put(SelfReport.WEIGHT, Integer.toString(weight));
         return new GossipServiceInstance(new io.gossip.discovery.ServiceInstance(
-                "i" + number, "inventory", "10.0.0.1", number + 1, false, metadata, "node-" + number));
+                "i" + number, service, "10.0.0.1", number + 1, false, metadata, "node-" + number));
     }
 
     private void checkErrors() {

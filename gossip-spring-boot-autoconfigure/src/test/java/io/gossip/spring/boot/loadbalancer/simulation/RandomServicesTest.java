@@ -1,100 +1,93 @@
 package io.gossip.spring.boot.loadbalancer.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
 
-import io.gossip.spring.boot.loadbalancer.simulation.Traffic.Call;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.stream.LongStream;
+import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
- * Runs the starter's load balancer beside round robin in {@linkplain RandomService random services}, with the same calls.
+ * Runs the starter's load balancer beside round robin in {@linkplain RandomService random services}, with the same calls. It must
+ * not do harm, it must help where that clearly pays, and no kind of service may fare clearly worse than with the release.
  * The properties {@code services.first} and {@code services.count} choose the seeds, and {@code services.chart} names a
  * file for the chart.
  */
 @ExtendWith(QuietLog.class)
+@Tag("slow")
+@Tag("random-services")
 class RandomServicesTest {
 
-    /** The shares of lost calls, in percent. */
-    record Result(long seed, int calls, double ours, double roundRobin) {
+    /** The seeds from 0 to this have figures of the release. */
+    private static final int RECORDED = 1_000;
 
-        boolean isWorse() {
-            return exceeds(ours, roundRobin);
-        }
+    private static final long FIRST = Long.getLong("services.first", 0);
+    private static final int COUNT = Integer.getInteger("services.count", RECORDED);
 
-        boolean isBetter() {
-            return exceeds(roundRobin, ours);
-        }
-
-        /** By two points more than three standard deviations of the difference between two such runs. */
-        private boolean exceeds(double one, double other) {
-            return one - other > 2 + 3 * Math.sqrt(2 * 100 * other / calls);
-        }
-
-        @Override
-        public String toString() {
-            return String.format(
-                    Locale.ROOT,
-                    "%n%nSeed %d loses %.1f %% of its calls, round robin %.1f %%:%n%s",
-                    seed,
-                    ours,
-                    roundRobin,
-                    new RandomService(seed, true));
-        }
-    }
+    private final SoftAssertions softly = new SoftAssertions();
 
     @Test
-    @Tag("slow")
-    void losesNoMoreCallsThanRoundRobinInAFewServices() {
-        assertThat(compare(0, 40)).noneMatch(Result::isWorse);
-    }
-
-    /** Beyond the first thousand, the limits that the manual names show in up to one service of a thousand. */
-    @Test
-    @Tag("slow")
-    @Tag("random-services")
-    void losesNoMoreCallsThanRoundRobinInAThousandServicesAndFewerOnAverage() throws IOException {
-        List<Result> all = compare(Long.getLong("services.first", 0), Integer.getInteger("services.count", 1_000));
-        List<Result> worse = all.stream().filter(Result::isWorse).toList();
-        double ours = all.stream().mapToDouble(Result::ours).average().orElseThrow();
-        double roundRobin =
-                all.stream().mapToDouble(Result::roundRobin).average().orElseThrow();
-        System.out.printf(
-                Locale.ROOT,
-                "Of %d services, %d lose more calls than with round robin and %d fewer. On average %.1f %% against %.1f %%.%s%n",
-                all.size(),
-                worse.size(),
-                all.stream().filter(Result::isBetter).count(),
-                ours,
-                roundRobin,
-                worse.isEmpty() ? "" : " " + worse);
+    void httpCallsGainWhereAvoidingPaysAndRarelyLose() throws IOException {
+        List<Comparison> all = compare(COUNT, false);
         if (System.getProperty("services.chart") != null) {
             Files.writeString(Path.of(System.getProperty("services.chart")), Chart.of(all));
         }
-
-        assertThat(worse).hasSizeLessThanOrEqualTo((all.size() - 1) / 1_000);
-        assertThat(ours).isLessThanOrEqualTo(all.size() < 1_000 ? 100 : roundRobin - 1);
+        if (FIRST == 0 && COUNT >= RECORDED) {
+            compareWithRelease(Figures.byKind(all.subList(0, RECORDED)));
+        }
+        softly.assertAll();
     }
 
-    private static List<Result> compare(long first, int count) {
-        return LongStream.range(first, first + count)
+    private void compareWithRelease(Map<String, Figures> now) throws IOException {
+        Files.writeString(Path.of("target", "figures.txt"), Figures.table(now));
+        List<Figures> released = Figures.ofRelease();
+        assertThat(released.stream().map(Figures::kind)).containsExactlyElementsOf(now.keySet());
+        for (Figures before : released) {
+            Figures after = now.get(before.kind());
+            assertThat(after.plain())
+                    .as("the services have changed, so released-figures.txt must be recorded again")
+                    .isCloseTo(before.plain(), within(0.01));
+            softly.assertThat(after.isClearlyWorseThan(before))
+                    .as("now%n%s%nis clearly worse than the release%n%s", after, before)
+                    .isFalse();
+        }
+    }
+
+    private List<Comparison> compare(int count, boolean grpc) {
+        List<Comparison> all = LongStream.range(FIRST, FIRST + count)
                 .parallel()
-                .mapToObj(seed -> {
-                    List<Call> ours = new RandomService(seed, true).run();
-                    List<Call> roundRobin = new RandomService(seed, false).run();
-                    assertThat(ours.size()).as("the calls of seed %d", seed).isEqualTo(roundRobin.size());
-                    return new Result(seed, ours.size(), percentLost(ours), percentLost(roundRobin));
-                })
+                .mapToObj(seed -> Comparison.of(seed, grpc))
                 .toList();
-    }
-
-    private static double percentLost(List<Call> calls) {
-        return 100.0 * Traffic.lost(calls) / calls.size();
+        List<Comparison> worse = all.stream().filter(Comparison::isWorse).toList();
+        List<Comparison> missed =
+                all.stream().filter(Comparison::missesMostOfTheGain).toList();
+        long paying = all.stream().filter(Comparison::avoidingPays).count();
+        Figures average = Figures.byKind(all).get("all");
+        System.out.printf(
+                Locale.ROOT,
+                "Of %d services over %s, %d lose more calls than with round robin. On average they lose %.1f %% against %.1f %%. "
+                        + "Avoiding clearly pays in %d, and %d of those miss most of the gain.%s%s%n",
+                count,
+                grpc ? "gRPC" : "HTTP",
+                worse.size(),
+                average.lost(),
+                average.plain(),
+                paying,
+                missed.size(),
+                worse.isEmpty() ? "" : "\nWorse: " + worse,
+                missed.isEmpty() ? "" : "\nMissed: " + missed);
+        softly.assertThat(worse.size()).as("services that do worse").isLessThanOrEqualTo(count / 1_000);
+        softly.assertThat((long) missed.size())
+                .as("services that miss the gain")
+                .isLessThanOrEqualTo(paying / 20);
+        return all;
     }
 }

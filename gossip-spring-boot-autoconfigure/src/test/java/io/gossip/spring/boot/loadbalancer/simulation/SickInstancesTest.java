@@ -251,7 +251,7 @@ class SickInstancesTest {
             for (int second = 0; second < 60; second++) {
                 traffic.run(1);
                 assertThat(traffic.avoided()).isZero();
-                assertThat(((Caller.Starter) traffic.callers.get(0))
+                assertThat(((HttpCaller) traffic.callers.get(0))
                                 .service
                                 .judge()
                                 .ruling()

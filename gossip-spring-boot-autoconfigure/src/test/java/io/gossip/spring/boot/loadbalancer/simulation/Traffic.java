@@ -1,5 +1,6 @@
 package io.gossip.spring.boot.loadbalancer.simulation;
 
+import io.gossip.spring.boot.GossipProperties.Loadbalancer;
 import io.gossip.spring.boot.internal.Outcome;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -20,8 +21,13 @@ final class Traffic {
     /** The time that a call takes on a healthy instance, and its status there. */
     record Kind(double seconds, int status) {}
 
-    /** A call; it is good if it succeeded before its timeout. */
-    record Call(double start, int instance, double seconds, boolean good) {}
+    /**
+     * A call.
+     *
+     * @param good whether it succeeded before its timeout
+     * @param avoidable whether it had no key, and went to an instance that {@linkplain #isAvoidable could have been avoided}
+     */
+    record Call(double start, int instance, double seconds, boolean good, boolean avoidable) {}
 
     private record Event(double time, long order, Runnable action) implements Comparable<Event> {
 
@@ -32,6 +38,8 @@ final class Traffic {
     }
 
     static final int NO_ZONE = -1;
+
+    private static final String FALLBACK = "inventory-west";
 
     private static final double NEWS_SECONDS = 0.05;
 
@@ -61,15 +69,20 @@ final class Traffic {
     /** How many callers each zone has. */
     Map<String, Integer> callersByZone = Map.of();
 
+    /** The share of calls that have a key. */
+    double keyed;
+
+    Caller.Factory balancers = HttpCaller::new;
+    boolean grpc;
     boolean idempotent = true;
     boolean reporting = true;
     boolean weighted;
-    boolean avoiding = true;
     boolean regular = true;
 
     private final List<Instance> listed = new ArrayList<>();
     private final PriorityQueue<Event> events = new PriorityQueue<>();
     private List<ServiceInstance> members = List.of();
+    private List<ServiceInstance> fallback = List.of();
     private List<Call> calls = new ArrayList<>();
     private boolean announcing;
     private long scheduled;
@@ -83,7 +96,11 @@ final class Traffic {
     }
 
     static void withSeeds(int instances, Consumer<Traffic> test) {
-        for (int seed = 1; seed <= 2; seed++) {
+        withSeeds(2, instances, test);
+    }
+
+    static void withSeeds(int seeds, int instances, Consumer<Traffic> test) {
+        for (int seed = 1; seed <= seeds; seed++) {
             try {
                 test.accept(new Traffic(seed, instances));
             } catch (AssertionError failure) {
@@ -96,6 +113,10 @@ final class Traffic {
 
     Instance instance(int number) {
         return instances.get(number);
+    }
+
+    Instance atPort(int port) {
+        return instances.get(port - 1);
     }
 
     /** @param capacity the calls that each instance can answer in a second */
@@ -113,7 +134,7 @@ final class Traffic {
 
     /** How many instances the first caller avoids. */
     int avoided() {
-        return ((Caller.Starter) callers.get(0)).service.avoided().size();
+        return ((HttpCaller) callers.get(0)).service.avoided().size();
     }
 
     Instance startInstance() {
@@ -122,6 +143,46 @@ final class Traffic {
         listed.add(instance);
         announce();
         return instance;
+    }
+
+    /** Starts an instance of the fallback. The callers get that setting if they start afterwards. */
+    Instance startFallback() {
+        Instance instance = new Instance(instances.size(), this);
+        instance.ofFallback = true;
+        instances.add(instance);
+        return instance;
+    }
+
+    /** Whether an instance is sick, and at least half of the service is well. Instances that were never ready do not count. */
+    boolean isAvoidable(Instance instance) {
+        if (!instance.isSick() || instance.ofFallback) {
+            return false;
+        }
+        int count = 0;
+        int weight = 0;
+        boolean anyIsWell = false;
+        for (Instance other : listed) {
+            int sign = other.unready ? 0 : other.isSick() ? -1 : 1;
+            count += sign;
+            weight += sign * other.weight;
+            anyIsWell |= sign > 0;
+        }
+        return anyIsWell && count >= 0 && weight >= 0;
+    }
+
+    Surroundings surroundings(String zone) {
+        Loadbalancer settings = new Loadbalancer(
+                true,
+                true,
+                true,
+                true,
+                weighted,
+                List.of(),
+                zoneOverload,
+                keyed > 0 ? Map.of("inventory", Surroundings.KEY_HEADER) : Map.of(),
+                fallback.isEmpty() ? Map.of() : Map.of("inventory", FALLBACK));
+        return new Surroundings(
+                settings, zone, name -> name.equals(FALLBACK) ? fallback : members, () -> callersByZone, this::nanos);
     }
 
     /** It serves until the callers know. */
@@ -149,9 +210,7 @@ final class Traffic {
             callersByZone = new HashMap<>(callersByZone);
             callersByZone.merge(name, 1, Integer::sum);
         }
-        Caller caller = avoiding
-                ? new Caller.Starter(this, name, random.split())
-                : new Caller.RoundRobin(this, name, random.split());
+        Caller caller = balancers.create(this, name, random.split());
         callers.add(caller);
         after(random.nextDouble() / rate, () -> call(caller, zone, 1 / rate, 1));
         return this;
@@ -192,6 +251,11 @@ final class Traffic {
         return members;
     }
 
+    void connectionsChanged() {
+        members = new ArrayList<>(members);
+        callers.forEach(Caller::listChanged);
+    }
+
     void announce() {
         if (!announcing) {
             announcing = true;
@@ -209,7 +273,12 @@ final class Traffic {
 
     private void publish() {
         announcing = false;
-        members = listed.stream().map(Instance::listing).toList();
+        members = listed.stream().map(any -> any.listing("inventory")).toList();
+        fallback = instances.stream()
+                .filter(any -> any.ofFallback)
+                .map(any -> any.listing(FALLBACK))
+                .toList();
+        callers.forEach(Caller::listChanged);
     }
 
     private void call(Caller caller, int zone, double gap, int number) {
@@ -221,20 +290,22 @@ final class Traffic {
 
     /** Makes one more call now. */
     void send(Caller caller, int zone, Kind kind) {
-        Object call = new Object();
-        Instance instance = instances.get(caller.start(call).getPort() - 1);
+        String key = keyed > 0 && random.nextDouble() < keyed ? Integer.toString(random.nextInt(10_000)) : null;
+        Caller.Sent sent = caller.send(key);
+        Instance instance = sent.instance();
         Instance.Answer answer = instance.answer(kind, random.nextDouble(), now);
         double seconds = answer.seconds() + (zone == NO_ZONE || zone == instance.zone ? 0 : distance);
         Outcome outcome = seconds > timeout ? onTimeout : Outcome.ofHttpStatus(answer.status());
-        calls.add(new Call(now, instance.number, Math.min(seconds, timeout), outcome == Outcome.SUCCEEDED));
+        boolean avoidable = key == null && isAvoidable(instance);
+        calls.add(new Call(now, instance.number, Math.min(seconds, timeout), outcome == Outcome.SUCCEEDED, avoidable));
         boolean reported = random.nextDouble() >= unreported;
-        if (avoiding) {
+        if (sent.end() != null) {
             after(Math.min(seconds, timeout), () -> {
                 if (seconds <= timeout) {
                     instance.served(answer.status());
                 }
                 if (reported) {
-                    caller.end(call, outcome);
+                    sent.end().accept(outcome);
                 }
             });
         }

@@ -1,0 +1,92 @@
+package io.gossip.spring.boot.loadbalancer.simulation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.gossip.spring.boot.loadbalancer.simulation.Traffic.Call;
+import java.util.List;
+import java.util.Locale;
+
+/**
+ * One {@link RandomService}, whose calls go through the starter, through {@link RoundRobin} and through the {@link Oracle}.
+ *
+ * @param worthLearning whether the callers together have enough calls for each sickness that finding it out can pay
+ */
+record Comparison(
+        long seed,
+        boolean grpc,
+        List<String> kinds,
+        int calls,
+        boolean worthLearning,
+        Shares ours,
+        Shares roundRobin,
+        Shares oracle) {
+
+    /** A caller needs about five calls to find a sick instance, and some more to notice its recovery. */
+    private static final int CALLS_WORTH_LEARNING = 50;
+
+    /**
+     * Percentages of the calls.
+     *
+     * @param lostElsewhere of those that were not avoidable
+     */
+    record Shares(double lost, double avoidable, double lostElsewhere) {
+
+        static Shares of(List<Call> calls) {
+            List<Call> others = calls.stream().filter(any -> !any.avoidable()).toList();
+            return new Shares(
+                    100.0 * Traffic.lost(calls) / calls.size(),
+                    100.0 * (calls.size() - others.size()) / calls.size(),
+                    100.0 * Traffic.lost(others) / others.size());
+        }
+    }
+
+    static Comparison of(long seed, boolean grpc) {
+        RandomService service = new RandomService(seed, grpc, HttpCaller::new);
+        List<Call> ours = service.run();
+        List<Call> plain = new RandomService(seed, grpc, RoundRobin::new).run();
+        assertThat(ours.size()).as("the calls of seed %d", seed).isEqualTo(plain.size());
+        Shares roundRobin = Shares.of(plain);
+        double needed =
+                (double) CALLS_WORTH_LEARNING * service.traffic.callers.size() * Math.max(service.sicknesses, 1);
+        boolean worthLearning = roundRobin.avoidable / 100 * plain.size() >= needed;
+        return new Comparison(
+                seed,
+                grpc,
+                List.copyOf(service.kinds),
+                ours.size(),
+                worthLearning,
+                Shares.of(ours),
+                roundRobin,
+                worthLearning ? Shares.of(new RandomService(seed, grpc, Oracle::new).run()) : roundRobin);
+    }
+
+    /** By two points more than three standard deviations of the difference between two such runs. */
+    boolean isWorse() {
+        return ours.lost - roundRobin.lost > 2 + 3 * Math.sqrt(2 * 100 * roundRobin.lost / calls);
+    }
+
+    /** The well instances can take the calls of the sick ones without losing more. */
+    boolean avoidingPays() {
+        return worthLearning && oracle.lost <= roundRobin.lostElsewhere + 0.5;
+    }
+
+    boolean missesMostOfTheGain() {
+        return avoidingPays() && ours.avoidable > roundRobin.avoidable / 2;
+    }
+
+    @Override
+    public String toString() {
+        return String.format(
+                Locale.ROOT,
+                "%n%nSeed %d over %s loses %.1f %% of its calls, round robin %.1f %%, and the oracle %.1f %%. "
+                        + "Sick instances get %.1f %%, and %.1f %% with round robin:%n%s",
+                seed,
+                grpc ? "gRPC" : "HTTP",
+                ours.lost,
+                roundRobin.lost,
+                oracle.lost,
+                ours.avoidable,
+                roundRobin.avoidable,
+                new RandomService(seed, grpc, RoundRobin::new));
+    }
+}
