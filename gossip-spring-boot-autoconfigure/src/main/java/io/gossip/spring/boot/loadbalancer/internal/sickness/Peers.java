@@ -6,7 +6,6 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.DoubleSupplier;
 import java.util.function.Function;
-import java.util.function.Predicate;
 
 /** The instances of a service, and the {@link Evidence} that each is worse than the others. */
 final class Peers<K> {
@@ -40,21 +39,18 @@ final class Peers<K> {
         return known != null ? known : all.computeIfAbsent(key, unknown -> new CalledInstance(random, now));
     }
 
-    /** Whether more than half of the instances report the same, which then has a common cause. */
-    boolean doMostReport(Predicate<SelfReport> what) {
-        return listed.values().stream().filter(what).count() > all.size() / 2;
-    }
-
     void list(Map<K, SelfReport> reports, long now) {
         listed.keySet().stream().filter(key -> !reports.containsKey(key)).forEach(all::remove);
         listed = reports;
         reports.keySet().forEach(key -> of(key, now));
-        boolean believesErrors = !doMostReport(SelfReport::failing);
+        // What most instances report has a common cause.
+        boolean believesErrors =
+                reports.values().stream().filter(SelfReport::failing).count() <= all.size() / 2;
         reports.forEach((key, report) -> {
             CalledInstance instance = of(key, now);
             boolean failing = report.failing() && believesErrors;
             boolean withdrawn = (instance.unhealthy && !report.unhealthy()) || (instance.reportsErrors && !failing);
-            instance.unhealthy = report.unhealthy();
+            instance.reportsHealth(!report.unhealthy(), now);
             instance.contradicted &= instance.reportsErrors;
             instance.reportsErrors = failing;
             if (withdrawn && !instance.unhealthy && instance.isSick()) {
