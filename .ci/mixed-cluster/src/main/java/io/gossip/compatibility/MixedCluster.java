@@ -141,6 +141,7 @@ public final class MixedCluster {
         assertThat(instance.log().lines())
                 .as("the warnings of the node of %s, and all its errors", instance.name())
                 .filteredOn(line -> line.startsWith("WARN io.gossip.") || line.startsWith("ERROR "))
+                .filteredOn(line -> !line.contains(MixedRouting.EXPECTED_WARNING))
                 .isEmpty();
     }
 }

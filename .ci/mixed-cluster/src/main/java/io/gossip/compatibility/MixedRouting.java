@@ -17,6 +17,8 @@ import tools.jackson.databind.json.JsonMapper;
  */
 final class MixedRouting implements AutoCloseable {
 
+    static final String EXPECTED_WARNING = "Calling inventory in place of stock";
+
     private static final List<String> KEYS =
             IntStream.range(0, 60).mapToObj(i -> "product-" + i).toList();
     private static final List<String> NO_KEYS = Collections.nCopies(120, "");
