@@ -1,5 +1,6 @@
 package io.gossip.spring.boot.discovery;
 
+import io.gossip.internal.ReportTags;
 import io.gossip.spring.boot.internal.SpringCloudWorkarounds;
 import java.net.URI;
 import java.util.HashMap;
@@ -97,15 +98,19 @@ public final class GossipServiceInstance implements ServiceInstance {
         }
         Map<String, String> all = new HashMap<>(defaults);
         all.putAll(instance.metadata());
-        return new GossipServiceInstance(new io.gossip.discovery.ServiceInstance(
+        return new GossipServiceInstance(withMetadata(all));
+    }
+
+    private io.gossip.discovery.ServiceInstance withMetadata(Map<String, String> metadata) {
+        return new io.gossip.discovery.ServiceInstance(
                 instance.instanceId(),
                 instance.service(),
                 instance.host(),
                 instance.port(),
                 instance.secure(),
-                all,
+                metadata,
                 instance.member(),
-                instance.suspected()));
+                instance.suspected());
     }
 
     /**
@@ -120,14 +125,27 @@ public final class GossipServiceInstance implements ServiceInstance {
         }
     }
 
+    /**
+     * Ignores whether the instance is suspected, and what it reports about its health, its errors and its warm-up. Spring Cloud keeps
+     * instances in lists and maps, and must find them again after such a report.
+     */
     @Override
     public boolean equals(@Nullable Object other) {
-        return other instanceof GossipServiceInstance that && instance.equals(that.instance);
+        return other instanceof GossipServiceInstance that
+                && getPort() == that.getPort()
+                && getInstanceId().equals(that.getInstanceId())
+                && (instance.equals(that.instance) || withoutReports().equals(that.withoutReports()));
     }
 
     @Override
     public int hashCode() {
-        return instance.hashCode();
+        return 31 * getInstanceId().hashCode() + getPort();
+    }
+
+    private io.gossip.discovery.ServiceInstance withoutReports() {
+        Map<String, String> metadata = new HashMap<>(instance.metadata());
+        metadata.keySet().removeIf(ReportTags.NAMES.asMatchPredicate());
+        return withMetadata(metadata);
     }
 
     @Override
