@@ -31,6 +31,18 @@
             <groupId>org.springframework.cloud</groupId>
             <artifactId>spring-cloud-starter-loadbalancer</artifactId>
         </dependency>
+        <!-- Spring Boot 4.0 has no gRPC client of its own. -->
+        <dependency>
+            <groupId>org.springframework.grpc</groupId>
+            <artifactId>spring-grpc-client-spring-boot-starter</artifactId>
+            <version>1.0.2</version>
+        </dependency>
+        <!-- A service that the test can call. -->
+        <dependency>
+            <groupId>io.grpc</groupId>
+            <artifactId>grpc-services</artifactId>
+            <version>1.77.1</version>
+        </dependency>
         <!-- CI runs the tests offline, and no other module has fetched this version. -->
         <dependency>
             <groupId>org.junit.platform</groupId>

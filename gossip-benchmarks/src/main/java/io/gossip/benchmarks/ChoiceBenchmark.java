@@ -9,7 +9,6 @@ import io.gossip.spring.boot.loadbalancer.internal.BalancedServices;
 import io.gossip.spring.boot.loadbalancer.internal.Connectivity;
 import io.gossip.spring.boot.loadbalancer.internal.Hints;
 import io.gossip.spring.boot.loadbalancer.internal.InstanceAddress;
-import io.gossip.spring.boot.loadbalancer.internal.Zones;
 import io.gossip.spring.boot.loadbalancer.internal.choice.RankingLoadBalancer;
 import java.util.List;
 import java.util.Map;
@@ -57,13 +56,8 @@ public class ChoiceBenchmark extends MicroBenchmark {
         Connectivity connectivity =
                 new Connectivity(true, new AllRunning(), address -> new CompletableFuture<>(), System::nanoTime);
         GossipProperties.Loadbalancer settings = new GossipProperties.Loadbalancer(true, true, true);
-        service = new BalancedServices(
-                        settings,
-                        connectivity,
-                        name -> offered,
-                        name -> new Zones(name, settings, () -> null, Map::of, System::nanoTime),
-                        System::nanoTime)
-                .of("stock");
+        service = new BalancedServices(settings, name -> offered, Map::of, System::nanoTime, Math::random)
+                .http("stock", connectivity, () -> null);
         balancer = new RankingLoadBalancer(
                 service,
                 new AtomicInteger()::incrementAndGet,

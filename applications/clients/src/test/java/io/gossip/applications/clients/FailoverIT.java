@@ -2,6 +2,10 @@ package io.gossip.applications.clients;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse.BodyHandlers;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -10,6 +14,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.springframework.http.HttpMethod;
 
@@ -17,6 +22,7 @@ import org.springframework.http.HttpMethod;
 class FailoverIT {
 
     private static final String FALLBACK = "plain-west";
+    private static final String MARK = "gossip-failover";
 
     @AutoClose
     private static final Member here = new Member("here");
@@ -78,6 +84,44 @@ class FailoverIT {
             assertThat(near.requestsOf(post)).hasSize(1);
             assertThat(far.attemptsOf(post)).isZero();
         }
+    }
+
+    @ParameterizedTest(name = "{0}, {1}")
+    @MethodSource("callers")
+    void aCallTellsTheFallbackThatItHasFailedOver(Api api, Retry retry) {
+        start(api, retry);
+        Call local = get();
+        try (Server near = offerNear()) {
+            sender.outcomeOf(local);
+            assertThat(near.requestsOf(local))
+                    .extracting(request -> request.header(MARK))
+                    .containsExactly("");
+        }
+
+        Call away = get();
+        sender.outcomeOf(away);
+        assertThat(far.requestsOf(away))
+                .extracting(request -> request.header(MARK))
+                .containsExactly("true");
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"WEBMVC_GATEWAY", "WEBFLUX_GATEWAY"})
+    void aGatewayNeverLetsACallFailOverTwice(Api api) throws Exception {
+        start(api, Retry.NO_RETRY);
+        here.withdraw();
+        caller.awaitInstances();
+        Call call = get();
+        HttpRequest.Builder request = HttpRequest.newBuilder(
+                URI.create("http://" + caller.gatewayAddress() + "/plain/JDK/orders/" + call.number()));
+        HttpClient http =
+                HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+
+        assertThat(http.send(request.build(), BodyHandlers.ofString()).body()).isEqualTo("far");
+        assertThat(http.send(request.header(MARK, "true").build(), BodyHandlers.ofString())
+                        .statusCode())
+                .isGreaterThanOrEqualTo(500);
+        assertThat(far.attemptsOf(call)).isOne();
     }
 
     private void start(Api api, Retry retry) {

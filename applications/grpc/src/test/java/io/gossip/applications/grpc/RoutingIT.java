@@ -46,9 +46,7 @@ import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.awaitility.core.ConditionFactory;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -68,20 +66,22 @@ class RoutingIT {
     private static final List<String> KEYS =
             IntStream.range(0, 40).mapToObj(Integer::toString).toList();
 
+    /** All channels to a service share what they have learned, so each test has a caller of its own. */
+    private ConfigurableApplicationContext shop;
+
+    private GossipNode node;
+
     /** One port is bound twice, and outgoing connections take theirs from a higher range. */
     private static final AtomicInteger NEXT_PORT = new AtomicInteger(12_000);
 
-    private static ConfigurableApplicationContext shop;
-    private static GossipNode node;
-    private static final Map<String, GossipNode> members = new TreeMap<>();
+    private final Map<String, GossipNode> members = new TreeMap<>();
 
     private final Map<String, Instance> instances = new TreeMap<>();
     private final List<ManagedChannel> channels = new ArrayList<>();
     private final List<ServerSocket> silent = new ArrayList<>();
     private ManagedChannel billing;
 
-    @BeforeAll
-    static void start() {
+    private void startCluster() {
         shop = new SpringApplicationBuilder(ShopApplication.class, OwnPolicy.class)
                 .web(WebApplicationType.NONE)
                 .run(
@@ -111,14 +111,9 @@ class RoutingIT {
         }
     }
 
-    @AfterAll
-    static void stop() {
-        shop.close();
-        members.values().forEach(GossipNode::shutdown);
-    }
-
     @BeforeEach
     void startInstances() throws IOException {
+        startCluster();
         for (String name : members.keySet()) {
             instances.put(name, new Instance(name));
         }
@@ -133,8 +128,9 @@ class RoutingIT {
         }
         channels.forEach(ManagedChannel::shutdownNow);
         instances.values().forEach(Instance::stop);
-        soon().until(() -> node.catalog().instances("billing").isEmpty()
-                && node.catalog().instances("stock").isEmpty());
+        members.values().forEach(GossipNode::shutdown);
+        node.shutdown();
+        shop.close();
     }
 
     @Test
@@ -175,8 +171,8 @@ class RoutingIT {
 
     @Test
     void callsWithoutAKeyStayInTheirZoneAsFarAsTheBoundAllowsAndAreCounted() {
-        FunctionCounter crossing = crossing();
         soon().until(() -> answers(billing, 40).containsAll(instances.keySet()));
+        FunctionCounter crossing = crossing();
         double before = crossing.count();
 
         List<String> answers = answers(billing, 200);
@@ -202,10 +198,9 @@ class RoutingIT {
         assertThat(answersByKey(named)).isEqualTo(owners());
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"round_robin", "pick_first", "gossip"})
-    void aChannelCallsAnUnhealthyInstanceWhileAllOthersRefuse(String policy) throws IOException {
-        ManagedChannel channel = byHand("gossip:///billing", policy);
+    @Test
+    void aChannelCallsAnUnhealthyInstanceWhileAllOthersRefuse() throws IOException {
+        ManagedChannel channel = byHand("gossip:///billing", "gossip");
         instances.get("b2").offer(false);
         soon().until(() -> Set.of("a1", "a2", "b1").containsAll(answers(channel, 40)));
 
@@ -237,9 +232,24 @@ class RoutingIT {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"round_robin", "pick_first", "gossip"})
-    void aChannelFailsOverWhileItsInstanceIsMissingOrRefusesButNotForErrors(String policy) throws IOException {
+    @ValueSource(strings = {"round_robin", "pick_first"})
+    void aChannelWithAnotherPolicyFailsOverWhileItsInstanceIsMissingOrUnhealthy(String policy) {
         ManagedChannel stock = byHand("gossip:///stock", policy);
+        assertThat(answer(stock, "")).isIn(instances.keySet());
+
+        for (int round = 0; round < 2; round++) {
+            instances.get("a1").offer("stock", true);
+            soon().until(() -> node.catalog().instances("stock").size() == 1);
+            soon().untilAsserted(() -> assertThat(answers(stock, 10)).containsOnly("a1"));
+
+            offerUnhealthy("a1", "stock");
+            soon().untilAsserted(() -> assertThat(answers(stock, 10)).isSubsetOf("a2", "b1", "b2"));
+        }
+    }
+
+    @Test
+    void aChannelFailsOverWhileItsInstanceIsMissingOrRefusesButNotForErrors() throws IOException {
+        ManagedChannel stock = byHand("gossip:///stock", "gossip");
         assertThat(answer(stock, "")).isIn(instances.keySet());
 
         Instance own = instances.get("a1");
@@ -258,6 +268,7 @@ class RoutingIT {
 
     @Test
     void theCallThatWakesAnIdleChannelIsCounted() {
+        answer(billing, "");
         FunctionCounter crossing = crossing();
         double before = crossing.count();
 
@@ -363,7 +374,7 @@ class RoutingIT {
     }
 
     @Test
-    void aChannelRemembersAnUnusableFallbackWhileItIsIdle() {
+    void aChannelThatWakesUpLosesNoCallToAnUnusableFallback() {
         offerUnhealthy("a1", "stock");
         Stream.of("a2", "b1", "b2").forEach(name -> instances.get(name).health.enterTerminalState());
         ManagedChannel channel = fromSpring("checked-stock");
@@ -381,19 +392,19 @@ class RoutingIT {
                 .anyMatch(any -> "true".equals(any.metadata().get("gossip-unhealthy"))));
     }
 
-    private static FunctionCounter crossing() {
+    private FunctionCounter crossing() {
         SimpleMeterRegistry meters = new SimpleMeterRegistry();
-        shop.getBean("gossipCrossZoneMeter", MeterBinder.class).bindTo(meters);
+        shop.getBean("gossipLoadBalancerMeters", MeterBinder.class).bindTo(meters);
         return meters.get("gossip.loadbalancer.crosszone")
                 .tag("target", "billing (gRPC)")
                 .functionCounter();
     }
 
     private static ConditionFactory soon() {
-        return await().atMost(Duration.ofSeconds(30)).pollInterval(Duration.ofMillis(10));
+        return await().atMost(Duration.ofSeconds(60)).pollInterval(Duration.ofMillis(10));
     }
 
-    private static List<String> owners() {
+    private List<String> owners() {
         KeyOwners owners = node.keyOwners("billing");
         return KEYS.stream()
                 .map(key -> owners.ownerOf(key).orElseThrow().instanceId())

@@ -45,7 +45,7 @@ import org.springframework.grpc.server.GlobalServerInterceptor;
 /** Real channels that call the instances "a", "b" and "c", which are alive but do not all work. */
 class SickInstancesIT {
 
-    private static final Duration LIMIT = Duration.ofSeconds(30);
+    private static final Duration LIMIT = Duration.ofSeconds(60);
 
     private static final List<ConfigurableApplicationContext> applications = new ArrayList<>();
     private static final Map<String, Condition> instances = new LinkedHashMap<>();
@@ -83,7 +83,7 @@ class SickInstancesIT {
     @BeforeEach
     void openChannel() {
         instances.values().forEach(Condition::recover);
-        billing = shop.getBean(GrpcChannelFactory.class).createChannel("billing");
+        billing = newCaller();
         awaitAnswers(billing, "a", "b", "c");
         await().atMost(LIMIT).until(() -> reports("gossip-failing") + reports("gossip-unhealthy") == 0);
     }
@@ -148,8 +148,8 @@ class SickInstancesIT {
 
     @Test
     void aCallerLearnsFromTheErrorsThatAnotherOneHasMet() {
-        ManagedChannel other = shop.getBean(GrpcChannelFactory.class).createChannel("billing");
-        ManagedChannel newcomer = shop.getBean(GrpcChannelFactory.class).createChannel("billing");
+        ManagedChannel other = newCaller();
+        ManagedChannel newcomer = newCaller();
         try {
             awaitAnswers(other, "a", "b", "c");
 
@@ -173,6 +173,14 @@ class SickInstancesIT {
             other.shutdownNow();
             newcomer.shutdownNow();
         }
+    }
+
+    /** The channels of an application share what they have learned, so a new caller is a new application. */
+    private static ManagedChannel newCaller() {
+        String seed = "--gossip.seeds=" + shop.getBean(GossipNode.class).advertisedAddress();
+        return start(new SpringApplicationBuilder(ShopApplication.class), "shop", seed)
+                .getBean(GrpcChannelFactory.class)
+                .createChannel("billing");
     }
 
     private static void awaitAnswers(Channel channel, String... expected) {

@@ -73,7 +73,7 @@ final class PageState {
                 node.certificate()
                         .map(own -> CertificateDescriptor.of(own, node.certificateWarnings()))
                         .orElse(null),
-                zones.all(),
+                zones.overloads(),
                 imports());
     }
 

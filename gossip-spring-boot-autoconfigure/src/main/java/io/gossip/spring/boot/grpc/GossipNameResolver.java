@@ -1,8 +1,10 @@
 package io.gossip.spring.boot.grpc;
 
+import static java.util.function.Predicate.not;
+
 import io.gossip.spring.boot.discovery.GossipServiceInstance;
 import io.gossip.spring.boot.internal.SelfReport;
-import io.gossip.spring.boot.loadbalancer.internal.ConnectionTests.Result;
+import io.gossip.spring.boot.loadbalancer.internal.BalancedService;
 import io.gossip.spring.boot.loadbalancer.internal.Failover;
 import io.grpc.Attributes;
 import io.grpc.EquivalentAddressGroup;
@@ -22,22 +24,21 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.Executor;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.springframework.cloud.client.ServiceInstance;
 import org.springframework.cloud.client.discovery.DiscoveryClient;
-import org.springframework.util.function.SingletonSupplier;
 
 /**
  * Resolves the addresses of one service for one gRPC channel, initially and whenever a service has changed.
  *
  * <p>The port is read from the instance's metadata {@value #PORT}. Instances without it are not called, because their
  * own port may be that of a web server. Instances that take only calls with a hint are never called, because a
- * channel has none. {@link ChannelInstances} chooses among the rest, or among those of the {@linkplain
- * ChannelFailover fallback}.
+ * channel has none.
+ *
+ * <p>The {@link RoutingPolicy} gets all other instances, and chooses by itself. Any other policy gets what a registry would give it: the
+ * instances that are neither unhealthy nor suspected, and those of the fallback if there are none.
  *
  * <p>Instances are looked up on a thread that may block, because other registries and DNS may block. Everything else
  * runs in the channel's synchronization context.
@@ -52,9 +53,6 @@ final class GossipNameResolver extends NameResolver {
      * larger service, the callers choose different ones.
      */
     static final int MOST_PROBES = 10;
-
-    /** How often the resolver looks whether an instance that it has left out is due for a trial, or a better one accepts connections. */
-    private static final int TRIAL_CHECK_SECONDS = 1;
 
     /**
      * Replaces addresses that must no longer be called. Neither an error nor an empty list does that: with
@@ -96,74 +94,53 @@ final class GossipNameResolver extends NameResolver {
     }
 
     private final String authority;
-    private final String service;
+    private final BalancedService service;
     private final DiscoveryClient client;
-    private final ChannelInstances instances;
-    private final ChannelReach reach;
-    private final @Nullable ChannelFailover fallback;
     private final Consumer<String> probe;
     private final SynchronizationContext channel;
     private final Executor blocking;
     private final Consumer<GossipNameResolver> whenShutDown;
-    private final Args args;
-    private final @Nullable ChannelCalls calls;
-    private final ChannelStall stall;
-    private final AtomicBoolean choiceIsDue = new AtomicBoolean();
 
     private @Nullable Listener2 listener;
     private long asked;
     private long answered;
-    private boolean testing;
 
-    /** The addresses or routes that gRPC was last given, or the reason why there are none; null if it needs an answer. */
+    /** The addresses that gRPC was last given, or the reason why there are none; null if it needs an answer. */
     private @Nullable Object reported;
-
-    private SynchronizationContext.@Nullable ScheduledHandle trial;
-    private SynchronizationContext.@Nullable ScheduledHandle recheck;
 
     /** The instances behind the addresses that gRPC has. */
     private List<ServiceInstance> given = List.of();
+
+    /** See {@link Listing#fallback}. */
+    private @Nullable Map<ServiceInstance, EquivalentAddressGroup> fallback;
+
+    private boolean hasOurPolicy;
+    private boolean failsOver;
 
     /**
      * Creates a resolver without resolving anything.
      *
      * @param authority the name of the service, encoded for a URI
-     * @param service the name of the service, as registered
      * @param client looks up the instances
-     * @param instances chooses among them
-     * @param reach tests them
-     * @param fallback null if the service has none
      * @param probe probes the member with the given name
-     * @param args the channel's threads, and the results of its calls if they are recorded
+     * @param args the channel's threads
      * @param whenShutDown called when the channel needs no more addresses
      */
     GossipNameResolver(
             String authority,
-            String service,
+            BalancedService service,
             DiscoveryClient client,
-            ChannelInstances instances,
-            ChannelReach reach,
-            @Nullable Failover fallback,
             Consumer<String> probe,
             Args args,
             Consumer<GossipNameResolver> whenShutDown) {
         this.authority = authority;
         this.service = service;
         this.client = client;
-        this.instances = instances;
-        this.reach = reach;
-        this.fallback = fallback == null ? null : new ChannelFailover(fallback, reach);
         this.probe = probe;
-        this.args = args;
         this.channel = args.getSynchronizationContext();
         this.blocking = Objects.requireNonNull(args.getOffloadExecutor());
-        this.calls = args.getArg(ChannelCalls.KEY);
         this.whenShutDown = whenShutDown;
-        this.stall = calls != null ? calls.stall() : new ChannelStall(System::nanoTime);
-        if (calls != null) {
-            // Not at the start, which comes after the call that wakes an idle channel.
-            calls.recordIn(instances, this::chooseSoon);
-        }
+        this.fallback = service.failover() == null ? Map.of() : null;
     }
 
     @Override
@@ -186,7 +163,6 @@ final class GossipNameResolver extends NameResolver {
     @Override
     public void refresh() {
         reported = null;
-        reach.lostConnection();
         List<String> suspects = given.stream()
                 .filter(GossipServiceInstance.class::isInstance)
                 .map(instance -> ((GossipServiceInstance) instance).member())
@@ -196,158 +172,89 @@ final class GossipNameResolver extends NameResolver {
         ask();
     }
 
+    /** A usable instance does not wait for the fallback's, which a slow registry may have to supply. */
     private void ask() {
         long question = ++asked;
+        Failover failover = service.failover();
         blocking.execute(() -> {
-            Resolution own = lookUp(service);
-            Resolution other = fallback == null || !own.certain ? null : fallbackIfBetter(fallback, own);
-            channel.execute(() -> answer(question, own, other));
+            Resolution own = lookUp(service.name().called());
+            if (failover == null || !usable(own.resolved()).isEmpty()) {
+                channel.execute(() -> answer(question, own, null));
+            }
+            if (failover != null) {
+                Resolution other = lookUp(failover.fallbackName());
+                channel.execute(() -> answer(question, own, other));
+            }
         });
     }
 
-    private @Nullable Resolution fallbackIfBetter(ChannelFailover rule, Resolution own) {
-        SingletonSupplier<Resolution> other =
-                SingletonSupplier.of(() -> lookUp(rule.failover().fallback()));
-        return rule.failsOver(
-                        own.instances,
-                        () -> List.copyOf(other.obtain().resolved().keySet()))
-                ? other.obtain()
-                : null;
-    }
-
-    /** Nothing announces that an instance accepts connections again, on either side, so the choice is checked at intervals. */
-    private void noteChoice(ChannelFailover rule, boolean ofFallback) {
-        Failover failover = rule.failover();
-        failover.chose(ofFallback);
-        instances.countCallsIn(ofFallback ? failover : null);
-        if ((failover.isOngoing() || !rule.isSettled()) && (recheck == null || !recheck.isPending())) {
-            recheck = channel.schedule(
-                    this::ask, Failover.ENDS_AFTER.toNanos(), TimeUnit.NANOSECONDS, args.getScheduledExecutorService());
-        }
-    }
-
-    /** @param other the instances of the fallback; null unless the channel fails over */
+    /** @param other the instances of the fallback; null if they have not been looked up */
     private void answer(long question, Resolution own, @Nullable Resolution other) {
         // A slow lookup must not replace the result of a later one.
-        if (listener == null || question <= answered) {
+        if (listener == null || question < answered) {
             return;
         }
         answered = question;
-        Resolution answer = other != null ? other : own;
-        if (fallback != null && !answer.instances.isEmpty()) {
-            noteChoice(fallback, other != null);
+        if (other != null && (other.certain || fallback == null)) {
+            fallback = other.resolved();
         }
-        if (answer.addresses.hasValue()) {
-            instances.list(answer.resolved(), other != null ? own.resolved() : Map.of());
-            stall.retain(answer.resolved().values());
-            choose();
+        if (own.addresses.hasValue() || (own.certain && fallback != null && !fallback.isEmpty())) {
+            give(listener, own.resolved());
             return;
         }
-        if (answer.withdrawsAnyOf(given)) {
+        if (own.withdrawsAnyOf(given)) {
             given = List.of();
-            instances.list(Map.of(), Map.of());
-            report(listener, StatusOr.fromValue(List.of(NOWHERE)));
+            report(listener, StatusOr.fromValue(List.of(NOWHERE)), Attributes.EMPTY);
         }
-        Status why = answer.addresses.getStatus();
+        Status why = own.addresses.getStatus();
         // If only a change of this service can help, the reason is not repeated: gRPC logs a warning each time.
         String lasting = why.getCause() == null ? why.getDescription() : null;
         if (lasting == null || !lasting.equals(reported)) {
-            report(listener, StatusOr.fromStatus(why));
+            report(listener, StatusOr.fromStatus(why), Attributes.EMPTY);
         }
         reported = lasting;
     }
 
-    /** Called when a call begins or ends, on a thread that may hold a lock of its transport. */
-    private void chooseSoon() {
-        if (choiceIsDue.compareAndSet(false, true)) {
-            blocking.execute(() -> channel.execute(() -> {
-                choiceIsDue.set(false);
-                choose();
-            }));
+    /** Does not repeat the same addresses to other policies, because gRPC's outlier detection then forgets what it has counted. */
+    private void give(Listener2 listener, Map<ServiceInstance, EquivalentAddressGroup> own) {
+        Map<ServiceInstance, EquivalentAddressGroup> far = Objects.requireNonNullElse(fallback, Map.of());
+        boolean away = own.isEmpty() || (usable(own).isEmpty() && !usable(far).isEmpty());
+        Map<ServiceInstance, EquivalentAddressGroup> side = away ? far : own;
+        given = usable(side).isEmpty() ? List.copyOf(side.keySet()) : usable(side);
+        List<EquivalentAddressGroup> addresses =
+                given.stream().map(side::get).distinct().toList();
+        if (hasOurPolicy || !addresses.equals(reported)) {
+            reported = addresses;
+            Listing listing = new Listing(service, own, fallback, () -> hasOurPolicy = true);
+            report(
+                    listener,
+                    StatusOr.fromValue(addresses),
+                    Attributes.newBuilder().set(Listing.KEY, listing).build());
+        }
+        if (!hasOurPolicy) {
+            service.ineffective().notRouted("a channel has another load balancing policy than " + RoutingPolicy.NAME);
+            if (away != failsOver) {
+                failsOver = away;
+                Objects.requireNonNull(service.failover()).log(away);
+            }
         }
     }
 
-    /** gRPC cannot turn to an instance that is left out, so a choice counts only if one of its instances accepts connections. */
-    private void choose() {
-        ChannelInstances.Choice best = instances.choose();
-        if (!best.leavesOutSome() || reach.knowsAny(best.instances(), Result.ACCEPTED::equals)) {
-            give(best);
-        } else if (!testing) {
-            testing = true;
-            List<ServiceInstance> candidates = new ArrayList<>(best.instances());
-            Collections.shuffle(candidates); // or a few silent instances would hide the others for good
-            var unused = Failover.anyAccepts(candidates.stream(), reach::test)
-                    .thenAccept(accepts -> channel.execute(() -> tested(best, accepts)));
-        }
+    private List<ServiceInstance> usable(Map<ServiceInstance, EquivalentAddressGroup> instances) {
+        return instances.keySet().stream().filter(not(service::isDoubtful)).toList();
     }
 
-    /** Gives gRPC an answer even if the test is outdated, since instances may change faster than tests end. */
-    private void tested(ChannelInstances.Choice tested, boolean accepts) {
-        testing = false;
-        ChannelInstances.Choice best = instances.choose();
-        if (!accepts) {
-            // The tests will also tell when this is over. Calls would not with pick_first, which keeps its connection.
-            stall.retain(Set.of());
-        }
-        give(accepts ? best : instances.chooseAll());
-        if (listener == null) {
-            return;
-        }
-        if (accepts || !best.instances().equals(tested.instances())) {
-            choose();
-        } else {
-            chooseLater();
-        }
-    }
-
-    private void chooseLater() {
-        if (trial == null || !trial.isPending()) {
-            trial = channel.schedule(
-                    this::choose, TRIAL_CHECK_SECONDS, TimeUnit.SECONDS, args.getScheduledExecutorService());
-        }
-    }
-
-    /** Does not repeat the same addresses, because gRPC's outlier detection then forgets what it has counted. */
-    private void give(ChannelInstances.Choice wanted) {
-        if (listener == null || wanted.instances().isEmpty()) {
-            return;
-        }
-        boolean stalls = instances.restricts(wanted) && stall.rulesOut(service, wanted.addresses());
-        ChannelInstances.Choice choice = stalls ? instances.widen(wanted) : wanted;
-        given = choice.instances();
-        if (wanted.leavesOutSome() && calls != null) {
-            chooseLater();
-        }
-        Object news = instances.isRouted() ? choice.routes() : choice.addresses();
-        if (!news.equals(reported)) {
-            reported = news;
-            listener.onResult2(ResolutionResult.newBuilder()
-                    .setAddressesOrError(StatusOr.fromValue(choice.addresses()))
-                    .setAttributes(Attributes.newBuilder()
-                            .set(ChannelRoutes.KEY, choice.routes())
-                            .build())
-                    .build());
-        }
-        stall.restrictedTo(instances.restricts(choice) ? choice.addresses() : List.of());
-    }
-
-    private static void report(Listener2 listener, StatusOr<List<EquivalentAddressGroup>> addresses) {
-        listener.onResult2(
-                ResolutionResult.newBuilder().setAddressesOrError(addresses).build());
+    private static void report(
+            Listener2 listener, StatusOr<List<EquivalentAddressGroup>> addresses, Attributes attributes) {
+        listener.onResult2(ResolutionResult.newBuilder()
+                .setAddressesOrError(addresses)
+                .setAttributes(attributes)
+                .build());
     }
 
     @Override
     public void shutdown() {
         listener = null;
-        if (calls != null) {
-            calls.stopRecording();
-        }
-        if (trial != null) {
-            trial.cancel();
-        }
-        if (recheck != null) {
-            recheck.cancel();
-        }
         whenShutDown.accept(this);
     }
 
@@ -413,7 +320,7 @@ final class GossipNameResolver extends NameResolver {
     }
 
     /** The gRPC port, or 0 if there is none. The key's case is ignored, because people type these tags by hand. */
-    static int port(@Nullable Map<String, String> metadata) {
+    private static int port(@Nullable Map<String, String> metadata) {
         if (metadata == null) {
             return 0;
         }

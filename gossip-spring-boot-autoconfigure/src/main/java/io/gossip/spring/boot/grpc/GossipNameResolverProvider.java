@@ -1,10 +1,7 @@
 package io.gossip.spring.boot.grpc;
 
-import io.gossip.spring.boot.GossipProperties;
 import io.gossip.spring.boot.internal.ReportsChangedEvent;
 import io.gossip.spring.boot.loadbalancer.internal.BalancedService;
-import io.gossip.spring.boot.loadbalancer.internal.Failover;
-import io.gossip.spring.boot.loadbalancer.internal.Zones;
 import io.grpc.LoadBalancerProvider;
 import io.grpc.LoadBalancerRegistry;
 import io.grpc.NameResolver;
@@ -15,7 +12,6 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.DisposableBean;
@@ -25,6 +21,7 @@ import org.springframework.cloud.client.discovery.DiscoveryClient;
 import org.springframework.cloud.client.discovery.event.HeartbeatEvent;
 import org.springframework.context.ApplicationEvent;
 import org.springframework.context.event.SmartApplicationListener;
+import org.springframework.util.StringUtils;
 import org.springframework.util.function.SingletonSupplier;
 
 /**
@@ -47,12 +44,8 @@ final class GossipNameResolverProvider extends NameResolverProvider
     private static final int PRIORITY = 4;
 
     private final Supplier<DiscoveryClient> client;
-    private final Supplier<GossipProperties.Loadbalancer> settings;
-    private final Function<String, Zones> zones;
-    private final Function<String, @Nullable Failover> fallbacks;
-    private final Supplier<ChannelReach> reach;
+    private final Function<String, BalancedService> services;
     private final LoadBalancerProvider policy = new RoutingPolicy.Provider();
-    private final LongSupplier nanoTime;
     private final Consumer<String> probe;
     private final Set<GossipNameResolver> resolvers = ConcurrentHashMap.newKeySet();
 
@@ -60,27 +53,13 @@ final class GossipNameResolverProvider extends NameResolverProvider
      * Creates a provider.
      *
      * @param client supplies the discovery client when the first channel is built
-     * @param settings what to avoid; evaluated for each channel
-     * @param zones finds the zones of a service by its name in the log
-     * @param fallbacks finds the fallback of a service by the same name
-     * @param reach creates the connection tests of a channel
+     * @param services finds what is known of a service by its name
      * @param probe probes the member with the given name, because it may be the one that has refused a connection
-     * @param nanoTime the clock
      */
     GossipNameResolverProvider(
-            Supplier<DiscoveryClient> client,
-            Supplier<GossipProperties.Loadbalancer> settings,
-            Function<String, Zones> zones,
-            Function<String, @Nullable Failover> fallbacks,
-            Supplier<ChannelReach> reach,
-            Consumer<String> probe,
-            LongSupplier nanoTime) {
+            Supplier<DiscoveryClient> client, Function<String, BalancedService> services, Consumer<String> probe) {
         this.client = SingletonSupplier.of(client);
-        this.settings = settings;
-        this.zones = zones;
-        this.fallbacks = fallbacks;
-        this.reach = reach;
-        this.nanoTime = nanoTime;
+        this.services = services;
         this.probe = probe;
     }
 
@@ -106,14 +85,10 @@ final class GossipNameResolverProvider extends NameResolverProvider
     }
 
     private NameResolver resolver(URI target, NameResolver.Args args) {
-        String service = service(target.getSchemeSpecificPart());
         GossipNameResolver resolver = new GossipNameResolver(
                 service(target.getRawSchemeSpecificPart()),
-                service,
+                services.apply(service(target.getSchemeSpecificPart())),
                 client.get(),
-                instancesOf(service),
-                reach.get(),
-                fallbacks.apply(service + BalancedService.GRPC),
                 probe,
                 args,
                 resolvers::remove);
@@ -121,15 +96,8 @@ final class GossipNameResolverProvider extends NameResolverProvider
         return resolver;
     }
 
-    private ChannelInstances instancesOf(String service) {
-        return new ChannelInstances(service, settings.get(), zones.apply(service + BalancedService.GRPC), nanoTime);
-    }
-
-    /** Whether a channel with this target needs the {@link RoutingPolicy} to follow the settings. */
-    boolean isRouted(String target) {
-        String prefix = SCHEME + ":";
-        return target.regionMatches(true, 0, prefix, 0, prefix.length())
-                && instancesOf(service(target.substring(prefix.length()))).isRouted();
+    static boolean resolves(String target) {
+        return StringUtils.startsWithIgnoreCase(target, SCHEME + ":");
     }
 
     /** The name in {@code ///billing}, {@code //billing} or {@code billing}. */

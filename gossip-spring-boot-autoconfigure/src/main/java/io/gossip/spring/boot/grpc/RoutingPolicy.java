@@ -1,5 +1,10 @@
 package io.gossip.spring.boot.grpc;
 
+import io.gossip.spring.boot.grpc.Connection.Stage;
+import io.gossip.spring.boot.loadbalancer.internal.BalancedService;
+import io.gossip.spring.boot.loadbalancer.internal.Failover;
+import io.gossip.spring.boot.loadbalancer.internal.Rank;
+import io.gossip.spring.boot.loadbalancer.internal.choice.Chooser;
 import io.grpc.ConnectivityState;
 import io.grpc.EquivalentAddressGroup;
 import io.grpc.LoadBalancer;
@@ -7,22 +12,21 @@ import io.grpc.LoadBalancerProvider;
 import io.grpc.LoadBalancerRegistry;
 import io.grpc.Metadata;
 import io.grpc.Status;
-import io.grpc.SynchronizationContext.ScheduledHandle;
-import io.grpc.util.ForwardingLoadBalancerHelper;
 import java.util.HashMap;
-import java.util.IdentityHashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.concurrent.TimeUnit;
+import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.stream.Stream;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.springframework.cloud.client.ServiceInstance;
 
 /**
- * The load balancing policy {@value #NAME} of gRPC, which sends each call where the {@link ChannelRoutes} say. It gives
- * each instance a {@code round_robin} of its own, which connects, reconnects and checks health as it does in any channel.
+ * The load balancing policy {@value #NAME} of gRPC. It keeps a {@link Connection} to each instance of the service, and to those of the
+ * fallback while the service has no usable one. Whenever one of them changes, it gives the channel a new {@link InstancePicker}.
  *
  * <p>Runs in the channel's synchronization context.
  */
@@ -30,10 +34,11 @@ final class RoutingPolicy extends LoadBalancer {
 
     static final String NAME = "gossip";
 
-    /** How long keys wait for the connection to their owner. gRPC itself waits forever for a server that accepts it and stays silent. */
-    private static final int CONNECT_SECONDS = 5;
+    private static final Metadata.Key<String> FAILED_OVER =
+            Metadata.Key.of(Failover.HEADER, Metadata.ASCII_STRING_MARSHALLER);
+    private static final SubchannelPicker WAITING = new FixedResultPicker(PickResult.withNoResult());
 
-    /** gRPC has one registry of policies for the whole JVM. A provider has no state, so any context's will do. */
+    /** gRPC has one registry of policies for the whole JVM. A provider has no stage, so any context's will do. */
     static final class Provider extends LoadBalancerProvider {
 
         private static final int USUAL_PRIORITY = 5;
@@ -64,10 +69,14 @@ final class RoutingPolicy extends LoadBalancer {
 
     private final Helper channel;
     private final Factory connect;
-    private Map<EquivalentAddressGroup, Connection> connections = Map.of();
+    private final Map<BalancedService, Chooser> choosers = new HashMap<>();
+    private final Map<EquivalentAddressGroup, Connection> connections = new HashMap<>();
 
-    /** Null while there is no instance, and while the connections are being replaced. */
-    private @Nullable ChannelRoutes routes;
+    /** Null while there is no instance. */
+    private @Nullable ResolvedAddresses resolved;
+
+    /** A new connection may report its state at once. */
+    private boolean updating;
 
     /** @param connect creates the policy that keeps the connection to one instance */
     RoutingPolicy(Helper channel, Factory connect) {
@@ -76,42 +85,26 @@ final class RoutingPolicy extends LoadBalancer {
     }
 
     @Override
-    public Status acceptResolvedAddresses(ResolvedAddresses resolved) {
-        ChannelRoutes next = resolved.getAttributes().get(ChannelRoutes.KEY);
-        Map<EquivalentAddressGroup, Connection> unused = new HashMap<>(connections);
-        routes = null;
-        connections = new HashMap<>();
-        Status result = Status.OK;
-        if (next == null) {
-            result = Status.UNAVAILABLE.withDescription("No instance is known. The load balancing policy " + NAME
+    public Status acceptResolvedAddresses(ResolvedAddresses next) {
+        Listing listing = next.getAttributes().get(Listing.KEY);
+        if (listing == null) {
+            Status none = Status.UNAVAILABLE.withDescription("No instance is known. The load balancing policy " + NAME
                     + " needs a target such as gossip:///billing");
-            handleNameResolutionError(result);
-        } else {
-            Stream.concat(next.owners().stream(), next.inTurn().stream())
-                    .map(next::addressOf)
-                    .distinct()
-                    .forEach(address -> keep(address, unused.remove(address), resolved));
-            routes = next;
-            publish();
+            resolved = null;
+            handleNameResolutionError(none);
+            shutdown();
+            return none;
         }
-        // Only now, when no new call can be sent to them.
-        unused.values().forEach(Connection::close);
-        return result;
-    }
-
-    private void keep(EquivalentAddressGroup address, @Nullable Connection known, ResolvedAddresses resolved) {
-        Connection connection = known != null ? known : new Connection();
-        connections.put(address, connection);
-        connection.policy.acceptResolvedAddresses(resolved.toBuilder()
-                .setAddresses(List.of(address))
-                .setLoadBalancingPolicyConfig(null)
-                .build());
+        listing.taken().run();
+        resolved = next;
+        update();
+        return Status.OK;
     }
 
     /** Known instances stay in use if a look-up fails. */
     @Override
     public void handleNameResolutionError(Status error) {
-        if (routes == null) {
+        if (resolved == null) {
             channel.updateBalancingState(
                     ConnectivityState.TRANSIENT_FAILURE, new FixedResultPicker(PickResult.withError(error)));
         }
@@ -119,94 +112,122 @@ final class RoutingPolicy extends LoadBalancer {
 
     @Override
     public void shutdown() {
-        routes = null;
+        resolved = null;
         connections.values().forEach(Connection::close);
+        connections.clear();
     }
 
-    private void publish() {
-        ChannelRoutes current = routes;
-        if (current == null) {
+    private void update() {
+        ResolvedAddresses current = resolved;
+        if (current == null || updating) {
             return;
         }
-        Function<ServiceInstance, Connection> connectionTo =
-                instance -> Objects.requireNonNull(connections.get(current.addressOf(instance)));
-        IdentityHashMap<ServiceInstance, SubchannelPicker> pickers = new IdentityHashMap<>();
-        Stream.concat(current.owners().stream(), current.inTurn().stream())
-                .forEach(instance -> pickers.put(instance, connectionTo.apply(instance).picker));
-        Function<Metadata, ServiceInstance> choice = current.choice(
-                instance -> connectionTo.apply(instance).state,
-                instance -> connectionTo.apply(instance).isOverdue());
-        channel.updateBalancingState(state(), new SubchannelPicker() {
+        updating = true;
+        Set<EquivalentAddressGroup> unused = new HashSet<>(connections.keySet());
+        publish(Objects.requireNonNull(current.getAttributes().get(Listing.KEY)), address -> {
+            unused.remove(address);
+            return connections.computeIfAbsent(address, first -> open(address, current));
+        });
+        // Only now, when no new call can be sent to them.
+        unused.forEach(
+                address -> Objects.requireNonNull(connections.remove(address)).close());
+        updating = false;
+    }
+
+    private Connection open(EquivalentAddressGroup address, ResolvedAddresses settings) {
+        ResolvedAddresses one = settings.toBuilder()
+                .setAddresses(List.of(address))
+                .setLoadBalancingPolicyConfig(null)
+                .build();
+        return new Connection(channel, connect, one, this::update);
+    }
+
+    private void publish(Listing listing, Function<EquivalentAddressGroup, Connection> connectionTo) {
+        Failover failover = listing.service().failover();
+        Side own = new Side(listing.service(), listing.own(), connectionTo);
+        if (failover == null) {
+            channel.updateBalancingState(own.state(), own.picker(call -> {}));
+            return;
+        }
+        SubchannelPicker here = own.picker(call -> failover.called(false));
+        Rank rank = own.rank(Stage::isUnreachable);
+        Map<ServiceInstance, EquivalentAddressGroup> far = rank == Rank.USABLE ? Map.of() : listing.fallback();
+        if (far == null) {
+            // The fallback is about to be listed.
+            channel.updateBalancingState(ConnectivityState.CONNECTING, rank == Rank.DOUBTFUL ? here : WAITING);
+            return;
+        }
+        Side other = new Side(failover.fallback(), far, connectionTo);
+        // An instance that may work keeps its calls until a better one is ready. They wait a moment for that.
+        Predicate<Stage> tooLate =
+                rank == Rank.DOUBTFUL ? stage -> stage.compareTo(Stage.OPENING) > 0 : Stage::isUnreachable;
+        if (!other.rank(tooLate).isBetterThan(rank)) {
+            channel.updateBalancingState(own.state(), here);
+            return;
+        }
+        SubchannelPicker there = other.picker(call -> {
+            failover.called(true);
+            call.put(FAILED_OVER, "true");
+        });
+        channel.updateBalancingState(other.state(), new SubchannelPicker() {
             @Override
             public PickResult pickSubchannel(PickSubchannelArgs call) {
-                return Objects.requireNonNull(pickers.get(choice.apply(call.getHeaders())))
-                        .pickSubchannel(call);
+                return (call.getHeaders().containsKey(FAILED_OVER) ? here : there).pickSubchannel(call);
             }
         });
     }
 
-    private ConnectivityState state() {
-        List<ConnectivityState> states =
-                connections.values().stream().map(any -> any.state).toList();
-        if (states.contains(ConnectivityState.READY)) {
-            return ConnectivityState.READY;
-        }
-        return states.stream().allMatch(ConnectivityState.TRANSIENT_FAILURE::equals)
-                ? ConnectivityState.TRANSIENT_FAILURE
-                : ConnectivityState.CONNECTING;
-    }
+    /** The instances of the service or of its fallback. Creating it opens the connections to them. */
+    private final class Side {
 
-    /** Stands in for the channel towards the policy of one instance, and remembers what that reports. */
-    private final class Connection extends ForwardingLoadBalancerHelper {
+        private final BalancedService service;
+        private final Chooser chooser;
+        private final List<ServiceInstance> instances;
+        private final Map<ServiceInstance, Connection> byInstance = new HashMap<>();
 
-        private ConnectivityState state = ConnectivityState.CONNECTING;
-        private SubchannelPicker picker = new FixedResultPicker(PickResult.withNoResult());
-
-        /** Null unless the connection is being opened. */
-        private @Nullable ScheduledHandle patience = startWaiting();
-
-        private final LoadBalancer policy = connect.newLoadBalancer(this);
-
-        @Override
-        protected Helper delegate() {
-            return channel;
+        Side(
+                BalancedService service,
+                Map<ServiceInstance, EquivalentAddressGroup> addresses,
+                Function<EquivalentAddressGroup, Connection> connectionTo) {
+            this.service = service;
+            this.chooser = choosers.computeIfAbsent(service, first -> {
+                service.startMovingCalls();
+                return new Chooser(
+                        service, Chooser.roundRobin(), service.settings().useWeights());
+            });
+            this.instances = List.copyOf(addresses.keySet());
+            addresses.forEach((instance, address) -> byInstance.put(instance, connectionTo.apply(address)));
         }
 
-        @Override
-        public void updateBalancingState(ConnectivityState newState, SubchannelPicker newPicker) {
-            state = newState;
-            picker = newPicker;
-            if (state != ConnectivityState.CONNECTING) {
-                stopWaiting();
-            } else if (patience == null) {
-                patience = startWaiting();
-            }
-            publish();
+        private Connection connectionTo(ServiceInstance instance) {
+            return Objects.requireNonNull(byInstance.get(instance));
         }
 
-        boolean isOverdue() {
-            return patience != null && !patience.isPending();
+        /** With both settings off, the user has asked to ignore refused connections. */
+        Rank rank(Predicate<Stage> unreachable) {
+            boolean refusalsCount = service.name().fallback()
+                    || service.settings().retryRefused()
+                    || service.settings().learnFromCalls();
+            return chooser.rank(
+                    instances,
+                    any -> refusalsCount && unreachable.test(connectionTo(any).stage()));
         }
 
-        private ScheduledHandle startWaiting() {
-            return channel.getSynchronizationContext()
-                    .schedule(
-                            RoutingPolicy.this::publish,
-                            CONNECT_SECONDS,
-                            TimeUnit.SECONDS,
-                            channel.getScheduledExecutorService());
+        ConnectivityState state() {
+            Stage best = byInstance.values().stream()
+                    .map(Connection::stage)
+                    .min(Stage::compareTo)
+                    .orElse(Stage.FAILED);
+            return best == Stage.READY
+                    ? ConnectivityState.READY
+                    : best == Stage.FAILED ? ConnectivityState.TRANSIENT_FAILURE : ConnectivityState.CONNECTING;
         }
 
-        private void stopWaiting() {
-            if (patience != null) {
-                patience.cancel();
-                patience = null;
-            }
-        }
-
-        void close() {
-            policy.shutdown();
-            stopWaiting();
+        SubchannelPicker picker(Consumer<Metadata> onCall) {
+            return instances.isEmpty()
+                    ? new FixedResultPicker(PickResult.withError(Status.UNAVAILABLE.withDescription(
+                            "No instance of the service '" + service.name().called() + "' is known")))
+                    : new InstancePicker(service, chooser, instances, this::connectionTo, onCall);
         }
     }
 }

@@ -20,5 +20,5 @@ public interface OverloadedZones {
      *
      * @return sorted by service
      */
-    List<Overload> all();
+    List<Overload> overloads();
 }

@@ -5,7 +5,7 @@ import io.gossip.spring.boot.internal.Outcome;
 import io.gossip.spring.boot.loadbalancer.internal.Attempts;
 import io.gossip.spring.boot.loadbalancer.internal.BalancedService;
 import io.gossip.spring.boot.loadbalancer.internal.Connectivity;
-import io.gossip.spring.boot.loadbalancer.internal.Fallback;
+import io.gossip.spring.boot.loadbalancer.internal.Failover;
 import io.gossip.spring.boot.loadbalancer.internal.InstanceAddress;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
@@ -39,15 +39,12 @@ final class CallResults implements LoadBalancerLifecycle<Object, Object, Service
             "event-stream|ndjson|jsonl|json-seq|stream\\+|x-mixed-replace|grpc", Pattern.CASE_INSENSITIVE);
 
     private final BalancedService own;
-    private final @Nullable Fallback fallback;
     private final Connectivity connectivity;
     private final Consumer<String> probe;
 
     /** @param probe probes the member with the given name */
-    CallResults(
-            BalancedService service, @Nullable Fallback fallback, Connectivity connectivity, Consumer<String> probe) {
+    CallResults(BalancedService service, Connectivity connectivity, Consumer<String> probe) {
         this.own = service;
-        this.fallback = fallback;
         this.connectivity = connectivity;
         this.probe = probe;
     }
@@ -100,7 +97,8 @@ final class CallResults implements LoadBalancerLifecycle<Object, Object, Service
     }
 
     private BalancedService serviceOf(ServiceInstance instance) {
-        return fallback != null && fallback.has(instance) ? fallback.service() : own;
+        Failover failover = own.failover();
+        return failover != null && failover.isAtFallback(instance) ? failover.fallback() : own;
     }
 
     @SuppressWarnings("FutureReturnValueIgnored") // it records its result, and cannot fail

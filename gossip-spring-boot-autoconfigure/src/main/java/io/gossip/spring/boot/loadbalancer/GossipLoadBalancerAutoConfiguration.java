@@ -4,14 +4,10 @@ import io.gossip.GossipNode;
 import io.gossip.serf.Serf;
 import io.gossip.spring.boot.GossipAutoConfiguration;
 import io.gossip.spring.boot.GossipProperties;
-import io.gossip.spring.boot.discovery.CatalogView;
 import io.gossip.spring.boot.internal.SpringTests;
-import io.gossip.spring.boot.loadbalancer.internal.BalancedServices;
 import io.gossip.spring.boot.loadbalancer.internal.ConnectionTests;
 import io.gossip.spring.boot.loadbalancer.internal.Connectivity;
 import io.gossip.spring.boot.loadbalancer.internal.RoutingConfiguration;
-import io.gossip.spring.boot.loadbalancer.internal.ZonesByService;
-import io.micrometer.core.instrument.binder.MeterBinder;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
@@ -39,7 +35,7 @@ import org.springframework.core.env.Environment;
 @ConditionalOnBean(GossipNode.class)
 @ConditionalOnBooleanProperty(name = "spring.cloud.loadbalancer.enabled", matchIfMissing = true)
 @LoadBalancerClients(defaultConfiguration = GossipLoadBalancerClientConfiguration.class)
-@Import(RoutingConfiguration.class)
+@Import({RoutingConfiguration.class, FailoverHeaders.class})
 public final class GossipLoadBalancerAutoConfiguration {
 
     @Bean
@@ -58,31 +54,6 @@ public final class GossipLoadBalancerAutoConfiguration {
                 serf.processWatch(),
                 new ConnectionTests(SpringTests.isTest(beans))::test,
                 System::nanoTime);
-    }
-
-    @Bean
-    BalancedServices gossipBalancedServices(
-            GossipProperties properties,
-            Connectivity connectivity,
-            CatalogView members,
-            ZonesByService zones,
-            LoadBalancerZoneConfig ownZone) {
-        return new BalancedServices(
-                properties.loadbalancer(),
-                connectivity,
-                members::instances,
-                name -> zones.of(name, ownZone::getZone),
-                System::nanoTime);
-    }
-
-    @Configuration(proxyBeanMethods = false)
-    @ConditionalOnClass(MeterBinder.class)
-    static class Meters {
-
-        @Bean
-        LoadBalancerMeters gossipLoadBalancerMeters(BalancedServices services) {
-            return new LoadBalancerMeters(services);
-        }
     }
 
     /** Only if Spring's cache abstraction is on the class path; the load balancer does not require it. */

@@ -9,13 +9,11 @@ import io.gossip.spring.boot.loadbalancer.internal.BalancedService;
 import io.gossip.spring.boot.loadbalancer.internal.BalancedServices;
 import io.gossip.spring.boot.loadbalancer.internal.Connectivity;
 import io.gossip.spring.boot.loadbalancer.internal.Failover;
-import io.gossip.spring.boot.loadbalancer.internal.Failovers;
 import io.gossip.spring.boot.loadbalancer.internal.Fallback;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.BeanFactoryUtils;
 import org.springframework.beans.factory.ListableBeanFactory;
-import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.annotation.AnnotatedBeanDefinition;
 import org.springframework.beans.factory.config.BeanDefinition;
 import org.springframework.beans.factory.support.AbstractBeanDefinition;
@@ -50,43 +48,42 @@ import org.springframework.core.type.AnnotationMetadata;
 public class GossipLoadBalancerClientConfiguration {
 
     @Bean
-    static BalancedService gossipBalancedService(BalancedServices services, Environment environment) {
-        return services.of(Objects.requireNonNull(LoadBalancerClientFactory.getName(environment)));
+    static BalancedService gossipBalancedService(
+            BalancedServices services,
+            Connectivity connectivity,
+            LoadBalancerZoneConfig zone,
+            Environment environment) {
+        return services.http(
+                Objects.requireNonNull(LoadBalancerClientFactory.getName(environment)), connectivity, zone::getZone);
     }
 
     /** Null if the service has none. Calls to the fallback follow the settings of the service, so its supplier has that name. */
     @Bean
-    static @Nullable Fallback gossipFallback(
-            ConfigurableApplicationContext context,
-            BalancedService service,
-            BalancedServices services,
-            Failovers failovers) {
-        Failover failover = failovers.of(service.name());
+    static @Nullable Fallback gossipFallback(ConfigurableApplicationContext context, BalancedService service) {
+        Failover failover = service.failover();
         if (failover == null) {
             return null;
         }
-        BalancedService other = services.fallbackOf(service.name(), failover.fallback());
-        ServiceInstanceListSupplier instances =
-                new GossipServiceInstanceListSupplier(service.name(), failover.fallback(), Registries.of(context));
-        return new Fallback(failover, other, chain(instances, other, context));
+        ServiceInstanceListSupplier instances = new GossipServiceInstanceListSupplier(
+                service.name().called(), failover.fallbackName(), Registries.of(context));
+        return new Fallback(failover, chain(instances, failover.fallback(), context));
     }
 
     /** Spring Cloud calls this bean before and after each balanced call. Null if it was switched off after the build. */
     @Bean
     @ConditionalOnSetting("gossip.loadbalancer.learn-from-calls")
     static @Nullable CallResults gossipCallResults(
-            BalancedService service,
-            ObjectProvider<Fallback> fallback,
-            Connectivity connectivity,
-            Serf serf,
-            GossipProperties properties) {
+            BalancedService service, Connectivity connectivity, Serf serf, GossipProperties properties) {
         return properties.loadbalancer().learnFromCalls()
-                ? new CallResults(service, fallback.getIfAvailable(), connectivity, serf::probeNow)
+                ? new CallResults(service, connectivity, serf::probeNow)
                 : null;
     }
 
     static ServiceInstanceListSupplier supplier(ConfigurableApplicationContext context, BalancedService service) {
-        return chain(new GossipServiceInstanceListSupplier(service.name(), Registries.of(context)), service, context);
+        return chain(
+                new GossipServiceInstanceListSupplier(service.name().called(), Registries.of(context)),
+                service,
+                context);
     }
 
     private static ServiceInstanceListSupplier chain(

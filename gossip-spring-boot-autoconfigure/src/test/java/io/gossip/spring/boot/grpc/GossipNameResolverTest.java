@@ -2,23 +2,13 @@ package io.gossip.spring.boot.grpc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
-import static org.mockito.ArgumentMatchers.any;
-import static org.mockito.ArgumentMatchers.anyLong;
-import static org.mockito.Mockito.mock;
-import static org.mockito.Mockito.when;
 
 import io.gossip.spring.boot.GossipProperties.Loadbalancer;
 import io.gossip.spring.boot.discovery.GossipServiceInstance;
 import io.gossip.spring.boot.internal.SelfReport;
-import io.gossip.spring.boot.loadbalancer.internal.ConnectionTests;
-import io.gossip.spring.boot.loadbalancer.internal.ConnectionTests.Result;
-import io.gossip.spring.boot.loadbalancer.internal.Failover;
-import io.gossip.spring.boot.loadbalancer.internal.Zones;
-import io.grpc.Attributes;
-import io.grpc.ClientStreamTracer;
+import io.gossip.spring.boot.loadbalancer.internal.BalancedService;
+import io.gossip.spring.boot.loadbalancer.internal.BalancedServices;
 import io.grpc.EquivalentAddressGroup;
-import io.grpc.Grpc;
-import io.grpc.Metadata;
 import io.grpc.NameResolver;
 import io.grpc.Status;
 import io.grpc.StatusOr;
@@ -28,21 +18,9 @@ import java.net.URI;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
-import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.SplittableRandom;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.ScheduledFuture;
-import java.util.concurrent.TimeUnit;
-import java.util.function.IntFunction;
-import java.util.function.Supplier;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -60,35 +38,59 @@ class GossipNameResolverTest {
     private final Deque<Runnable> blocking = new ArrayDeque<>();
     private final List<StatusOr<List<EquivalentAddressGroup>>> answers = new ArrayList<>();
 
-    private Failover fallback;
+    private final GossipNameResolverProvider provider =
+            new GossipNameResolverProvider(Services::new, this::service, probed::add);
+    private boolean hasOurPolicy;
+    private Listing listing;
+    private int answersBeforeLastLookup;
 
-    /** The results of connection tests by host; other hosts accept. */
-    private final Map<String, Result> hosts = new HashMap<>();
+    @Test
+    void givesOtherPoliciesTheHealthyInstancesOrElseTheFallbackOrElseAll() {
+        instances = List.of(reporting(1, SelfReport.UNHEALTHY), reporting(2, SelfReport.UNHEALTHY), member(3));
+        start("gossip:///billing");
+        assertThat(addresses()).containsExactly("10.0.0.3:9090");
 
-    private final List<String> tested = new ArrayList<>();
+        instances = instances.subList(0, 2);
+        heartbeat();
+        assertThat(addresses()).containsExactly("10.0.0.1:9090", "10.0.0.2:9090");
 
-    /** Ends the connection tests. */
-    private Executor network = Runnable::run;
+        useFallback();
+        start("gossip:///billing");
+        assertThat(addresses()).containsExactly("10.1.0.1:9090");
+    }
 
-    private Supplier<ChannelReach> reaches = this::reach;
+    @Test
+    void givesOurPolicyAllInstancesAfterEachChange() {
+        hasOurPolicy = true;
+        useFallback();
+        instances = List.of(member(1), reporting(2, SelfReport.UNHEALTHY));
+        start("gossip:///billing");
+        assertThat(listing.own()).hasSize(2);
+        assertThat(listing.fallback()).hasSize(1);
 
-    private long now;
-    private final ChannelCalls calls = new ChannelCalls(() -> now);
-    private final Map<Integer, Status> results = new HashMap<>();
-    private final Set<Integer> slow = new HashSet<>();
-    private final Set<Integer> streaming = new HashSet<>();
-    private int turn;
-    private IntFunction<String> methods = call -> "Billing/Pay";
-    private final Deque<Runnable> timers = new ArrayDeque<>();
+        instances = List.of(reporting(1, SelfReport.WARMTH), reporting(2, SelfReport.UNHEALTHY));
+        heartbeat();
+        assertThat(listing.own().keySet()).containsExactlyElementsOf(instances);
+    }
 
-    private final GossipNameResolverProvider provider = new GossipNameResolverProvider(
-            Services::new,
-            () -> settings,
-            this::noZones,
-            any -> fallback,
-            () -> this.reaches.get(),
-            probed::add,
-            () -> now);
+    @Test
+    void aUsableInstanceDoesNotWaitForTheLookupOfTheFallback() {
+        useFallback();
+        instances = List.of(member(1));
+        start("gossip:///billing");
+
+        assertThat(asked).containsExactly("billing", "billing-west");
+        assertThat(answersBeforeLastLookup).isOne();
+    }
+
+    private void useFallback() {
+        settings = new Loadbalancer(
+                true, true, true, true, false, List.of(), null, Map.of(), Map.of("billing", "billing-west"));
+    }
+
+    private BalancedService service(String name) {
+        return new BalancedServices(settings, any -> List.of(), Map::of, () -> 0, () -> 0).grpc(name, () -> null);
+    }
 
     @Test
     void returnsOnlyInstancesWithAValidGrpcPort() {
@@ -141,17 +143,6 @@ class GossipNameResolverTest {
     }
 
     @Test
-    void avoidsUnhealthyInstancesUnlessMostAre() {
-        instances = List.of(reporting(1, SelfReport.UNHEALTHY), member(2), member(3));
-        start("gossip:///billing");
-        assertThat(addresses()).containsExactly("10.0.0.2:9090", "10.0.0.3:9090");
-
-        instances = List.of(reporting(1, SelfReport.UNHEALTHY), reporting(2, SelfReport.UNHEALTHY), member(3));
-        heartbeat();
-        assertThat(addresses()).hasSize(3);
-    }
-
-    @Test
     void neverCallsAnInstanceThatTakesOnlyHintedCalls() {
         instances = List.of(reporting(1, SelfReport.HINTED_ONLY), reporting(2, SelfReport.UNHEALTHY));
         start("gossip:///billing");
@@ -160,141 +151,6 @@ class GossipNameResolverTest {
         instances = List.of(reporting(1, SelfReport.HINTED_ONLY));
         heartbeat();
         assertThat(problem()).isEqualTo("All instances of the service 'billing' take only calls with a hint");
-    }
-
-    @Test
-    void avoidsAnInstanceThatReportsErrorsOnlyAfterAnErrorOfItsOwn() {
-        instances = List.of(reporting(1, SelfReport.FAILING), member(2));
-        startWithResults();
-        for (Status harmless : List.of(Status.NOT_FOUND, Status.CANCELLED)) {
-            results.put(1, harmless);
-            assertThat(shares(20)).isEqualTo(Map.of(1, 10, 2, 10));
-        }
-
-        results.put(1, Status.DEADLINE_EXCEEDED);
-        assertThat(shares(100)).containsEntry(1, 1);
-
-        results.clear();
-        instances = List.of(member(1), member(2));
-        heartbeat();
-        assertThat(shares(100)).containsEntry(1, 50);
-        assertThat(timers).isEmpty();
-    }
-
-    @Test
-    void avoidsInstancesThatMissTheirDeadlinesOrAreSlowWithoutAReport() {
-        instances = List.of(member(1), member(2), member(3), member(4));
-        startWithResults();
-        shares(100);
-        results.put(1, Status.DEADLINE_EXCEEDED);
-        slow.add(2);
-
-        assertThat(shares(1_000)).extractingByKeys(1, 2).allMatch(calls -> calls <= 15);
-    }
-
-    @Test
-    void streamsThatStayOpenShowThatTheirInstanceWorks() {
-        instances = List.of(member(1), member(2));
-        startWithResults();
-        streaming.add(2);
-        results.put(1, Status.INTERNAL);
-
-        assertThat(shares(200).get(1)).isLessThan(15);
-    }
-
-    /** The channel's order of turns is fixed. */
-    @Test
-    void doesNotAvoidAnInstanceThatGetsAllCallsOfAMethodThatFails() {
-        instances = List.of(member(1), member(2));
-        methods = call -> call % 2 == 0 ? "Billing/Pay" : "Billing/Refund";
-        startWithResults();
-        results.put(1, Status.INTERNAL);
-
-        assertThat(shares(200).values()).containsOnly(100);
-    }
-
-    @Test
-    void findsAFailingInstanceAmongTheCallsOfManyMethods() {
-        instances = List.of(member(1), member(2));
-        methods = call -> "Billing/Method" + call % 11;
-        startWithResults();
-        shares(100);
-        results.put(1, Status.INTERNAL);
-
-        assertThat(shares(1_000).get(1)).isLessThan(30);
-    }
-
-    @ParameterizedTest
-    @ValueSource(booleans = {true, false})
-    void ignoresErrorsIfAskedToForAllServicesOrForThisOne(boolean all) {
-        settings = new Loadbalancer(true, true, true, !all, false, all ? List.of() : List.of("Billing"));
-        instances = List.of(reporting(1, SelfReport.FAILING), member(2));
-        startWithResults();
-        results.put(1, Status.INTERNAL);
-
-        assertThat(shares(100)).containsEntry(1, 50);
-    }
-
-    @Test
-    void triesAFailingInstanceAgainAlthoughItsReportStays() {
-        instances = List.of(reporting(1, SelfReport.FAILING), member(2));
-        startWithResults();
-        shares(20);
-        results.put(1, Status.UNKNOWN);
-
-        assertThat(shares(6_000).get(1)).as("calls in a minute").isBetween(3, 13);
-
-        results.clear();
-        shares(2_200);
-        assertThat(shares(100)).containsEntry(1, 50);
-    }
-
-    @Test
-    void aTrialLastsUntilACallHasEnded() {
-        instances = List.of(reporting(1, SelfReport.FAILING), member(2), member(3));
-        startWithResults();
-        results.put(1, Status.UNKNOWN);
-        shares(30);
-        assertThat(addresses()).hasSize(2);
-
-        // The trial begins at a random time.
-        for (int second = 0; second < 21 && addresses().size() == 2; second++) {
-            pass(1_000);
-        }
-        heartbeat();
-
-        assertThat(addresses()).hasSize(3);
-        assertThat(shares(100)).containsEntry(1, 1);
-    }
-
-    @Test
-    void neverAvoidsMoreThanHalfForErrors() {
-        instances = List.of(reporting(1, SelfReport.FAILING), reporting(2, SelfReport.UNHEALTHY), member(3));
-        startWithResults();
-        shares(20);
-        results.put(1, Status.UNKNOWN);
-        shares(10);
-
-        assertThat(shares(100))
-                .as("the worse one is avoided")
-                .extractingByKeys(2, 3)
-                .allMatch(calls -> calls >= 48);
-    }
-
-    @Test
-    @Tag("slow")
-    void callsAnUnhealthyInstanceForAWhileIfTheRestCannotCope() {
-        instances = List.of(reporting(1, SelfReport.UNHEALTHY), member(2));
-        startWithResults();
-        shares(50);
-
-        results.put(2, Status.RESOURCE_EXHAUSTED);
-        assertThat(shares(2)).containsOnlyKeys(2);
-        assertThat(shares(2)).containsOnlyKeys(1, 2);
-
-        results.clear();
-        shares(2_100);
-        assertThat(shares(10)).containsOnlyKeys(2);
     }
 
     @Test
@@ -307,185 +163,6 @@ class GossipNameResolverTest {
         resolver.refresh();
         runBlocking();
         assertThat(answers).hasSize(2);
-    }
-
-    @Test
-    void failsOverFromAnUnhealthyInstanceOnceTheFallbackAcceptsConnections() {
-        hosts.put("10.1.0.1", Result.REFUSED);
-        fallback = new Failover("billing", "billing-west", settings, () -> now);
-        instances = List.of(reporting(1, "gossip-unhealthy"));
-        startWithResults();
-        assertThat(addresses()).containsExactly("10.0.0.1:9090");
-
-        hosts.clear();
-        pass(1_000);
-        runBlocking();
-
-        assertThat(addresses()).containsExactly("10.1.0.1:9090");
-    }
-
-    /** The plain alternative gives gRPC all addresses, and so reaches any instance that accepts connections. */
-    @Test
-    void aChannelAlwaysGetsAnInstanceThatAcceptsConnectionsAndAHealthyOneIfItCan() {
-        for (int seed = 0; seed < 200; seed++) {
-            SplittableRandom random = new SplittableRandom(seed);
-            int count = random.nextInt(2, 5);
-            List<ServiceInstance> all = new ArrayList<>(
-                    IntStream.range(0, count).mapToObj(this::member).toList());
-            Deque<Runnable> tests = new ArrayDeque<>();
-            network = tests::add;
-            hosts.clear();
-            timers.clear();
-            instances = List.copyOf(all);
-            NameResolver resolver = startWithResults();
-            for (int step = 0; step < 30; step++) {
-                int number = random.nextInt(count);
-                if (random.nextBoolean()) {
-                    all.set(number, random.nextBoolean() ? member(number) : reporting(number, SelfReport.UNHEALTHY));
-                    instances = List.copyOf(all);
-                    heartbeat();
-                } else {
-                    hosts.put("10.0.0." + number, List.of(Result.values()).get(random.nextInt(Result.values().length)));
-                    refreshIfAConnectionFails(resolver);
-                }
-                if (random.nextBoolean()) {
-                    continue; // the next change overtakes the tests
-                }
-                runAll(tests);
-                refreshIfAConnectionFails(resolver);
-                runAll(tests);
-                pass(1_000);
-                runAll(tests);
-
-                String situation = "seed %d, step %d: %s, %s".formatted(seed, step, all, hosts);
-                List<ServiceInstance> accepting =
-                        all.stream().filter(any -> accepts(any.getHost())).toList();
-                List<ServiceInstance> called = accepting.stream()
-                        .filter(any -> addresses().contains(any.getHost() + ":9090"))
-                        .toList();
-                assertThat(called.isEmpty()).as(situation).isEqualTo(accepting.isEmpty());
-                if (2 * all.stream().filter(SelfReport::isUnhealthy).count() <= count
-                        && !accepting.stream().allMatch(SelfReport::isUnhealthy)) {
-                    assertThat(called).as(situation).noneMatch(SelfReport::isUnhealthy);
-                }
-            }
-            resolver.shutdown();
-        }
-    }
-
-    @Test
-    void testsConnectionsOnlyIfItLeavesOutAnInstanceAndAgainAfterALoss() {
-        instances = List.of(member(1), member(2));
-        NameResolver resolver = startWithResults();
-        assertThat(tested).isEmpty();
-
-        instances = List.of(member(1), reporting(2, SelfReport.UNHEALTHY));
-        heartbeat();
-        pass(10_000);
-        assertThat(tested).containsExactly("10.0.0.1");
-
-        resolver.refresh();
-        runBlocking();
-        assertThat(tested).hasSize(2);
-    }
-
-    @Test
-    void silentInstancesDoNotHideTheHealthyOnesAfterThem() {
-        instances = IntStream.range(0, 12)
-                .mapToObj(number -> number < 11 ? member(number) : reporting(number, SelfReport.UNHEALTHY))
-                .toList();
-        IntStream.range(0, 4).forEach(number -> hosts.put("10.0.0." + number, Result.UNKNOWN));
-        startWithResults();
-
-        IntStream.range(0, 10).forEach(second -> pass(1_000));
-
-        assertThat(addresses()).hasSize(11).doesNotContain("10.0.0.11:9090");
-    }
-
-    @Test
-    void avoidsUnhealthyInstancesInASpringTestThatMayNotTestTheirHosts() {
-        reaches = () -> ChannelReach.of(new ConnectionTests(true), settings);
-        instances = List.of(member(1), reporting(2, SelfReport.UNHEALTHY));
-
-        start("gossip:///billing");
-
-        assertThat(addresses()).containsExactly("10.0.0.1:9090");
-    }
-
-    /** As gRPC does, for the addresses that it has. */
-    private void refreshIfAConnectionFails(NameResolver resolver) {
-        if (!addresses().stream().allMatch(address -> accepts(address.replace(":9090", "")))) {
-            resolver.refresh();
-            runBlocking();
-        }
-    }
-
-    private boolean accepts(String host) {
-        return hosts.getOrDefault(host, Result.ACCEPTED) == Result.ACCEPTED;
-    }
-
-    private ChannelReach reach() {
-        return new ChannelReach(
-                address -> {
-                    tested.add(address.host());
-                    Result result = hosts.getOrDefault(address.host(), Result.ACCEPTED);
-                    return CompletableFuture.supplyAsync(() -> result, network);
-                },
-                address -> false);
-    }
-
-    private NameResolver startWithResults() {
-        ScheduledExecutorService scheduler = mock();
-        when(scheduler.schedule(any(Runnable.class), anyLong(), any())).thenAnswer(call -> {
-            timers.add(call.getArgument(0));
-            return mock(ScheduledFuture.class);
-        });
-        NameResolver.Args args = args().setArg(ChannelCalls.KEY, calls)
-                .setScheduledExecutorService(scheduler)
-                .build();
-        NameResolver resolver = provider.newNameResolver(URI.create("gossip:///billing"), args);
-        resolver.start(new Answers());
-        runBlocking();
-        return resolver;
-    }
-
-    /** Calls the current addresses in turn, and counts the calls by the number of their instance. */
-    private Map<Integer, Integer> shares(int count) {
-        Map<Integer, Integer> shares = new HashMap<>();
-        for (int call = 0; call < count; call++) {
-            List<EquivalentAddressGroup> groups =
-                    answers.get(answers.size() - 1).getValue();
-            InetSocketAddress address = (InetSocketAddress)
-                    groups.get(turn++ % groups.size()).getAddresses().get(0);
-            int number = address.getAddress().getAddress()[3];
-            ClientStreamTracer attempt = calls.tracers(methods.apply(turn))
-                    .newClientStreamTracer(
-                            ClientStreamTracer.StreamInfo.newBuilder().build(), new Metadata());
-            attempt.streamCreated(
-                    Attributes.newBuilder()
-                            .set(Grpc.TRANSPORT_ATTR_REMOTE_ADDR, address)
-                            .build(),
-                    new Metadata());
-            pass(slow.contains(number) ? 300 : 10);
-            if (streaming.contains(number)) {
-                attempt.inboundMessage(0);
-            } else {
-                attempt.streamClosed(results.getOrDefault(number, Status.OK));
-            }
-            runBlocking();
-            shares.merge(number, 1, Integer::sum);
-        }
-        return shares;
-    }
-
-    /** Runs a timer at each full second. */
-    private void pass(int millis) {
-        for (int passed = 0; passed < millis; passed += 10) {
-            now += TimeUnit.MILLISECONDS.toNanos(10);
-            if (now % TimeUnit.SECONDS.toNanos(1) == 0 && !timers.isEmpty()) {
-                timers.remove().run();
-            }
-        }
     }
 
     private static ServiceInstance reporting(int number, String report) {
@@ -634,13 +311,8 @@ class GossipNameResolverTest {
                 () -> {
                     throw new AssertionError("another context");
                 },
-                () -> settings,
-                this::noZones,
-                any -> null,
-                this::reach,
-                probed::add,
-                () -> now);
-
+                this::service,
+                probed::add);
         NameResolver resolver = oldest.newNameResolver(
                 URI.create("gossip:///billing"),
                 args().setArg(GossipNameResolverProvider.OWNER, provider).build());
@@ -648,10 +320,6 @@ class GossipNameResolverTest {
         runBlocking();
 
         assertThat(asked).containsExactly("billing");
-    }
-
-    private Zones noZones(String service) {
-        return new Zones(service, settings, () -> null, Map::of, () -> now);
     }
 
     private NameResolver.Args.Builder args() {
@@ -715,6 +383,7 @@ class GossipNameResolverTest {
         @Override
         public List<ServiceInstance> getInstances(String serviceId) {
             asked.add(serviceId);
+            answersBeforeLastLookup = answers.size();
             if (instances == null) {
                 throw new IllegalStateException("the registry is down");
             }
@@ -734,6 +403,10 @@ class GossipNameResolverTest {
         @Override
         public void onResult(NameResolver.ResolutionResult result) {
             answers.add(result.getAddressesOrError());
+            listing = result.getAttributes().get(Listing.KEY);
+            if (hasOurPolicy) {
+                listing.taken().run();
+            }
         }
 
         @Override

@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import io.gossip.spring.boot.discovery.GossipServiceInstance;
+import io.gossip.spring.boot.internal.Outcome;
 import io.gossip.spring.boot.internal.SelfReport;
+import io.gossip.spring.boot.loadbalancer.internal.Attempts;
 import io.gossip.spring.boot.loadbalancer.internal.BalancedService;
 import io.gossip.spring.boot.loadbalancer.internal.Connectivity;
 import io.gossip.spring.boot.loadbalancer.internal.FakeHosts;
@@ -17,6 +19,7 @@ import java.net.ConnectException;
 import java.net.SocketException;
 import java.net.SocketTimeoutException;
 import java.net.http.HttpConnectTimeoutException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -52,7 +55,7 @@ class CallResultsTest {
     private final Connectivity connectivity = hosts.connectivity(true);
     private final List<ServiceInstance> members = new ArrayList<>(List.of(member, FakeHosts.instance(2)));
     private final BalancedService service = hosts.service(connectivity, false, () -> members);
-    private final CallResults calls = new CallResults(service, null, connectivity, probed::add);
+    private final CallResults calls = new CallResults(service, connectivity, probed::add);
 
     /** Has the name of Spring Security's exception for an unreachable authorization server. */
     private static final class ClientAuthorizationException extends RuntimeException {
@@ -188,6 +191,27 @@ class CallResultsTest {
         }
 
         assertThat(service.isSick(member)).isEqualTo(sick);
+    }
+
+    /** A circuit breaker gives up on the attempt, and the gateway then ends its exchange normally. */
+    @Test
+    void anAttemptWithoutAnAnswerHasFailedAlthoughItsClientGotAFallback() {
+        service.startMovingCalls();
+        for (int round = 0; round < 10; round++) {
+            call(members.get(1), HttpStatus.OK);
+        }
+
+        for (int round = 0; round < 10; round++) {
+            Attempts attempts = new Attempts("GET");
+            Request<Object> request = request();
+            calls.onStartRequest(request, new DefaultResponse(member));
+            attempts.begin(service, request);
+            hosts.pass(Duration.ofMillis(100));
+            attempts.end(Outcome.SUCCEEDED);
+            call(members.get(1), HttpStatus.OK);
+        }
+
+        assertThat(service.isSick(member)).isTrue();
     }
 
     private void call(ServiceInstance instance, Object ending) {

@@ -24,7 +24,7 @@ public final class DefaultChain {
         ServiceInstanceListSupplier all = new ServiceInstanceListSupplier() {
             @Override
             public String getServiceId() {
-                return service.name();
+                return service.name().called();
             }
 
             @Override

@@ -23,8 +23,10 @@ import io.gossip.spring.boot.discovery.UnionDiscoveryClient;
 import io.gossip.spring.boot.internal.SelfReport;
 import io.gossip.spring.boot.internal.SpringCloudWorkarounds;
 import io.gossip.spring.boot.loadbalancer.internal.BalancedServices;
+import io.gossip.spring.boot.loadbalancer.internal.Connectivity;
 import io.gossip.spring.boot.loadbalancer.internal.FakeHosts;
 import io.gossip.spring.boot.loadbalancer.retry.GossipRetryAutoConfiguration;
+import io.micrometer.core.instrument.binder.MeterBinder;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.net.ConnectException;
 import java.util.ArrayList;
@@ -128,7 +130,7 @@ class GossipLoadBalancerAutoConfigurationTest {
 
             refuse(context, refusing);
             await().until(() -> context.getBean(BalancedServices.class)
-                    .of("billing")
+                    .http("billing", context.getBean(Connectivity.class), () -> null)
                     .ranking()
                     .avoids(refusing));
             for (int i = 0; i < 4; i++) {
@@ -183,7 +185,7 @@ class GossipLoadBalancerAutoConfigurationTest {
                 .get(0);
         runner.withPropertyValues("gossip.loadbalancer.avoid-suspected=" + avoids)
                 .run(context -> assertThat(context.getBean(BalancedServices.class)
-                                .of("billing")
+                                .http("billing", context.getBean(Connectivity.class), () -> null)
                                 .ranking()
                                 .avoids(suspected))
                         .isEqualTo(avoids));
@@ -400,7 +402,8 @@ class GossipLoadBalancerAutoConfigurationTest {
                 .withPropertyValues("management.endpoints.web.exposure.include=gossip")
                 .run(context -> {
                     SimpleMeterRegistry meters = new SimpleMeterRegistry();
-                    context.getBean(LoadBalancerMeters.class).bindTo(meters);
+                    context.getBean("gossipLoadBalancerMeters", MeterBinder.class)
+                            .bindTo(meters);
                     offer(context, with(1, Map.of()), with(2, Map.of(SelfReport.UNHEALTHY, "true")));
                     await().until(() -> choose(context) != null);
 

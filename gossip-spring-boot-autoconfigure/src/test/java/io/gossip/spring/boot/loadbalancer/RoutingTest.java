@@ -16,8 +16,10 @@ import io.gossip.spring.boot.internal.OverloadedZones.Overload;
 import io.gossip.spring.boot.internal.SelfReport;
 import io.gossip.spring.boot.loadbalancer.internal.Attempts;
 import io.gossip.spring.boot.loadbalancer.internal.BalancedServices;
-import io.gossip.spring.boot.loadbalancer.internal.Failovers;
+import io.gossip.spring.boot.loadbalancer.internal.Connectivity;
 import io.gossip.spring.boot.loadbalancer.retry.GossipRetryAutoConfiguration;
+import io.gossip.testing.RecordedLog;
+import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.net.URI;
@@ -27,15 +29,18 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.cloud.client.ServiceInstance;
 import org.springframework.cloud.client.discovery.composite.CompositeDiscoveryClientAutoConfiguration;
+import org.springframework.cloud.client.discovery.event.HeartbeatEvent;
 import org.springframework.cloud.client.loadbalancer.CompletionContext;
 import org.springframework.cloud.client.loadbalancer.DefaultRequest;
 import org.springframework.cloud.client.loadbalancer.Request;
@@ -233,7 +238,8 @@ class RoutingTest {
             offer("a", in("a"), in("b"), in("c"));
 
             assertThat(choices()).containsOnly(1);
-            assertThat(context.getBean(OverloadedZones.class).all()).containsExactly(new Overload(SERVICE, "a", 3));
+            assertThat(context.getBean(OverloadedZones.class).overloads())
+                    .containsExactly(new Overload(SERVICE, "a", 3));
         });
     }
 
@@ -257,7 +263,8 @@ class RoutingTest {
             List<ServiceInstance> all =
                     context.getBean(GossipDiscoveryClient.class).getInstances(SERVICE);
 
-            ServiceInstanceListSupplier chain = DefaultChain.of(() -> all, services.of(SERVICE), "a");
+            ServiceInstanceListSupplier chain = DefaultChain.of(
+                    () -> all, services.http(SERVICE, context.getBean(Connectivity.class), () -> "a"), "a");
 
             assertThat(chain.get(request("7", headers -> {}, Map.of())).blockFirst())
                     .containsExactly(all.get(0));
@@ -305,10 +312,11 @@ class RoutingTest {
     @Test
     void aServiceIsNotItsOwnFallbackIfTheNamesDifferOnlyInPunctuation() {
         with("gossip.loadbalancer.fallbacks.order-service=orderservice", () -> {
-            Failovers failovers = context.getBean(Failovers.class);
+            BalancedServices services = context.getBean(BalancedServices.class);
 
-            assertThat(failovers.of("order-service").fallback()).isEqualTo("orderservice");
-            assertThat(failovers.of("orderservice")).isNull();
+            assertThat(services.grpc("order-service", () -> null).failover().fallbackName())
+                    .isEqualTo("orderservice");
+            assertThat(services.grpc("orderservice", () -> null).failover()).isNull();
         });
     }
 
@@ -329,6 +337,77 @@ class RoutingTest {
                     assertThat(response(request(null, headers -> {}, Map.of())).hasServer())
                             .isFalse();
                 });
+    }
+
+    @Test
+    void aCallThatHasFailedOverDoesNotFailOverAgain() {
+        with("gossip.loadbalancer.fallbacks.order-service=shop", () -> {
+            offer("a");
+
+            assertThat(choose(null)).isEqualTo(100);
+            assertThat(response(request(null, headers -> headers.set("gossip-failover", "true"), Map.of()))
+                            .hasServer())
+                    .isFalse();
+        });
+    }
+
+    @Test
+    void aNameGetsMetersOnceItHasHadAnInstance() {
+        with(BY_KEY, () -> {
+            MeterRegistry meters = new SimpleMeterRegistry();
+            context.getBean("gossipLoadBalancerMeters", MeterBinder.class).bindTo(meters);
+            assertThat(response(request(null, headers -> {}, Map.of())).hasServer())
+                    .isFalse();
+            assertThat(meters.getMeters()).isEmpty();
+
+            offer("", in("a"));
+            choose(null);
+            assertThat(meters.getMeters()).hasSize(7);
+        });
+    }
+
+    @Test
+    void thePreferenceForTheSameInstanceOutlastsAWarmUpButNotAFailedHealthCheck() {
+        with("spring.cloud.loadbalancer.configurations=same-instance-preference", () -> {
+            offer("", Map.of("gossip-warmth", "10"), Map.of("gossip-warmth", "10"));
+            int first = choose(null);
+            for (String warmth : List.of("25", "50", "75", "100")) {
+                offer("", Map.of("gossip-warmth", warmth), Map.of("gossip-warmth", warmth));
+                context.publishEvent(new HeartbeatEvent(this, warmth));
+                assertThat(choices()).containsOnly(first);
+            }
+
+            offer(
+                    "",
+                    Map.of("gossip-unhealthy", String.valueOf(first == 1)),
+                    Map.of("gossip-unhealthy", String.valueOf(first == 2)));
+            context.publishEvent(new HeartbeatEvent(this, "unhealthy"));
+            assertThat(choices()).containsOnly(3 - first);
+        });
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "gossip.zone=a, true, ''",
+        "gossip.zone=a, false, key-headers",
+        "gossip.zone=, true, zone-overload",
+        "spring.cloud.loadbalancer.configurations=zone-preference, true, key-headers zone-overload"
+    })
+    void aSettingThatHasNoEffectSaysSoOnce(String property, boolean hasKeys, String settings) {
+        runner.withPropertyValues(BY_KEY, BOUNDED, property).run(started -> {
+            context = started;
+            offer("", in("a"), in("b"));
+            try (RecordedLog log = new RecordedLog()) {
+                for (int call = 0; call < 300; call++) {
+                    choose(hasKeys && call % 50 == 49 ? "42" : null);
+                }
+                assertThat(log.messages().stream()
+                                .filter(line -> line.contains("does not work for the calls to order-service"))
+                                .map(line -> line.substring("gossip.loadbalancer.".length(), line.indexOf(' ')))
+                                .collect(Collectors.joining(" ")))
+                        .isEqualTo(settings);
+            }
+        });
     }
 
     private void with(String property, Runnable test) {

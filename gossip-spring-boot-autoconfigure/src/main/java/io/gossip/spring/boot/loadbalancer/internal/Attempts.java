@@ -158,7 +158,8 @@ public final class Attempts {
     public void begin(BalancedService service, Request<?> request) {
         Open attempt = open;
         // An interceptor may call another service on this thread.
-        if (attempt == null || attempt.service.plainName().equals(service.plainName())) {
+        if (attempt == null
+                || attempt.service.name().called().equals(service.name().called())) {
             open = new Open(service, request, false);
         }
     }
@@ -174,17 +175,28 @@ public final class Attempts {
         return true;
     }
 
+    /** Reports that the client no longer waits for the answer. Operators also cancel once they have it, and then read its body. */
+    public void cancelled() {
+        if (!awaitsBody()) {
+            end(Outcome.ABANDONED);
+        }
+    }
+
     public boolean awaitsBody() {
         Open attempt = open;
         return attempt != null && attempt.answered;
     }
 
-    /** Reports how the last attempt has ended, unless that is known. */
+    /**
+     * Reports how the last attempt has ended, unless that is known. An attempt without an answer has not succeeded, whatever a circuit
+     * breaker has given the client in its place.
+     */
     public void end(Outcome outcome) {
         Open attempt = open;
         if (attempt != null) {
             open = null;
-            attempt.service.ended(attempt.request, outcome);
+            attempt.service.ended(
+                    attempt.request, outcome == Outcome.SUCCEEDED && !attempt.answered ? Outcome.ABANDONED : outcome);
         }
     }
 

@@ -4,6 +4,7 @@ import io.gossip.spring.boot.GossipProperties;
 import io.gossip.spring.boot.discovery.GossipServiceInstance;
 import io.gossip.spring.boot.discovery.PreferredInstances;
 import io.gossip.spring.boot.internal.AvoidedInstances.Avoided;
+import io.gossip.spring.boot.internal.ImportedService;
 import io.gossip.spring.boot.internal.Outcome;
 import io.gossip.spring.boot.internal.SelfReport;
 import io.gossip.spring.boot.internal.ServiceSettings;
@@ -15,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Supplier;
@@ -30,12 +32,6 @@ import org.springframework.cloud.client.loadbalancer.RequestData;
  */
 public final class BalancedService {
 
-    /** Ends the name under which a gRPC channel calls a service. */
-    public static final String GRPC = " (gRPC)";
-
-    /** Ends the name under which the fallback of a service is called. */
-    static final String FALLBACK = " (fallback)";
-
     /** The log for one list of members, one ruling and one version of the refusals. */
     private record Knowledge(
             List<ServiceInstance> members,
@@ -44,13 +40,15 @@ public final class BalancedService {
             long version,
             AvoidanceLog log) {}
 
-    private final String name;
-    private final String plainName;
+    private final ServiceName name;
     private final GossipProperties.Loadbalancer settings;
     private final @Nullable Connectivity connectivity;
     private final Supplier<List<ServiceInstance>> members;
     private final Judge<InstanceAddress> judge;
     private final Zones zones;
+    private final @Nullable Failover failover;
+    private final IneffectiveSettings ineffective = new IneffectiveSettings(this);
+    private final CompletableFuture<Boolean> exists = new CompletableFuture<>();
     private final @Nullable String keyHeader;
     private final Ranking alive;
     private final Ranking ranking;
@@ -61,39 +59,65 @@ public final class BalancedService {
     private volatile boolean moved;
 
     /**
-     * @param name the name of the service in the log
      * @param connectivity null for a client that finds out by itself which instances refuse connections
      * @param members returns the instances; the same list until one changes
+     * @param failover null if the service has no fallback
      */
     public BalancedService(
-            String name,
+            ServiceName name,
             GossipProperties.Loadbalancer settings,
             @Nullable Connectivity connectivity,
             Supplier<List<ServiceInstance>> members,
             Judge<InstanceAddress> judge,
-            Zones zones) {
+            Zones zones,
+            @Nullable Failover failover) {
         this.name = name;
-        this.plainName = name.replace(GRPC, "").replace(FALLBACK, "");
         this.settings = settings;
         this.connectivity = connectivity;
         this.members = members;
         this.judge = judge;
         this.zones = zones;
-        this.keyHeader = ServiceSettings.find(plainName, settings.keyHeaders());
+        this.failover = failover;
+        this.keyHeader = ServiceSettings.find(name.called(), settings.keyHeaders());
         this.alive = new Ranking(
                 this::isRefusing, settings.avoidSuspected() ? PreferredInstances::isSuspected : any -> false);
         this.ranking = alive.withUnwell(instance -> isDrained(instance) || isSick(instance));
         this.state = new AtomicReference<>(
-                new Knowledge(List.of(), judge.ruling(), 0, 0, new AvoidanceLog(name, Map.of(), Set.of())));
+                new Knowledge(List.of(), judge.ruling(), 0, 0, new AvoidanceLog(name.toString(), Map.of(), Set.of())));
+        if (failover != null || name.fallback()) {
+            exists.complete(true);
+        }
     }
 
-    public String name() {
+    public ServiceName name() {
         return name;
     }
 
-    /** The name that the application calls. */
-    String plainName() {
-        return plainName;
+    public GossipProperties.Loadbalancer settings() {
+        return settings;
+    }
+
+    /** Null if the service has no fallback. */
+    public @Nullable Failover failover() {
+        return failover;
+    }
+
+    public IneffectiveSettings ineffective() {
+        return ineffective;
+    }
+
+    /** Runs a task once the name is known to be that of a service: it has had an instance, or has a fallback. */
+    void whenItExists(Runnable task) {
+        var unused = exists.thenRun(task);
+    }
+
+    /** Notes that a call goes to an instance. */
+    public void called(ServiceInstance instance, boolean hasKey) {
+        if (!exists.isDone()) {
+            exists.complete(true);
+        }
+        zones.called(instance);
+        ineffective.called(hasKey);
     }
 
     public Judge<InstanceAddress> judge() {
@@ -155,6 +179,9 @@ public final class BalancedService {
         Knowledge known = state();
         List<ServiceInstance> listed = members.get();
         if (known.members != listed) {
+            if (!listed.isEmpty()) {
+                exists.complete(true);
+            }
             judge.list(() -> members.get().stream()
                     .collect(Collectors.toMap(InstanceAddress::of, SelfReport::of, (first, other) -> first)));
         }
@@ -177,13 +204,9 @@ public final class BalancedService {
     /** Notes that the client moves calls away from sick instances as the judge demands. */
     public void startMovingCalls() {
         moved = true;
-        if (settings.avoidSick() && settings.avoidSickExcept().stream().noneMatch(plainName::equalsIgnoreCase)) {
+        if (settings.avoidSick() && settings.avoidSickExcept().stream().noneMatch(name.called()::equalsIgnoreCase)) {
             judge.start();
         }
-    }
-
-    public boolean usesWeights() {
-        return settings.useWeights();
     }
 
     /** An instance as its member offers it, if there is one. The WebMVC gateway reports objects of its own. */
@@ -191,6 +214,26 @@ public final class BalancedService {
         return instance instanceof GossipServiceInstance
                 ? instance
                 : byAddress.of(members.get()).getOrDefault(InstanceAddress.of(instance), instance);
+    }
+
+    /**
+     * A list of an application's suppliers, as it is now. A supplier may change its list in place, and one that prefers the same
+     * instance keeps that instance's first object, with outdated reports.
+     */
+    public List<ServiceInstance> current(List<ServiceInstance> supplied) {
+        List<ServiceInstance> copy = List.copyOf(supplied);
+        ServiceInstance listed =
+                copy.size() == 1 ? byAddress.of(members.get()).get(InstanceAddress.of(copy.get(0))) : null;
+        return listed != null && listed.equals(copy.get(0)) ? List.of(listed) : copy;
+    }
+
+    /** Whether an instance is no better than {@link Rank#DOUBTFUL}. */
+    public boolean isDoubtful(ServiceInstance instance) {
+        Map<String, String> metadata = instance.getMetadata();
+        return (settings.avoidSuspected() && PreferredInstances.isSuspected(instance))
+                || SelfReport.isUnhealthy(instance)
+                || (metadata != null && ImportedService.isStale(metadata))
+                || isDrained(instance);
     }
 
     /** Whether an instance asks for no calls. */
@@ -238,8 +281,7 @@ public final class BalancedService {
         Map<InstanceAddress, Reason> reasons = new HashMap<>();
         ruling.avoided().forEach((address, trouble) -> reasons.put(address, Reason.valueOf(trouble.name())));
         List<ServiceInstance> best = alive.best(listed);
-        boolean failsOver =
-                best.stream().allMatch(alive::avoids) && ServiceSettings.find(name, settings.fallbacks()) != null;
+        boolean failsOver = best.stream().allMatch(alive::avoids) && failover != null;
         Set<InstanceAddress> used =
                 failsOver ? Set.of() : best.stream().map(InstanceAddress::of).collect(Collectors.toSet());
         for (ServiceInstance instance : listed) {

@@ -5,10 +5,13 @@ import io.gossip.spring.boot.discovery.GossipServiceInstance;
 import io.gossip.spring.boot.loadbalancer.internal.ConnectionTests.Result;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
+import java.util.stream.Stream;
 import org.springframework.cloud.client.ServiceInstance;
 
 /**
@@ -23,6 +26,11 @@ public final class Connectivity {
 
     /** With more entries than this, those without a recent answer are dropped. That costs each a further test. */
     static final int MANY = 4_096;
+
+    /** The most instances that are tested for one call. */
+    public static final int MOST_TESTS = 16;
+
+    private static final int TESTS_AT_ONCE = 4;
 
     /** Limits how often calls write to memory that they share. */
     private static final long PRECISION_NANOS = ANSWER_HOLDS_FOR.toNanos() / 10;
@@ -97,6 +105,32 @@ public final class Connectivity {
             }
             return result;
         });
+    }
+
+    /**
+     * Finds out whether one of the instances accepts a connection. Tests a few at once, and another for each that refuses. Silence ends the
+     * search, because it takes half a second.
+     */
+    public CompletableFuture<Boolean> anyAccepts(Stream<ServiceInstance> instances) {
+        Queue<ServiceInstance> left =
+                new ConcurrentLinkedQueue<>(instances.limit(MOST_TESTS).toList());
+        CompletableFuture<Boolean> any = new CompletableFuture<>();
+        CompletableFuture<?>[] searches = Stream.generate(() -> testNext(left))
+                .limit(TESTS_AT_ONCE)
+                .map(search -> search.thenApply(accepts -> accepts && any.complete(true)))
+                .toArray(CompletableFuture<?>[]::new);
+        var unused = CompletableFuture.allOf(searches).thenRun(() -> any.complete(false));
+        return any;
+    }
+
+    private CompletableFuture<Boolean> testNext(Queue<ServiceInstance> left) {
+        ServiceInstance next = left.poll();
+        return next == null
+                ? CompletableFuture.completedFuture(false)
+                : test(next)
+                        .thenCompose(result -> result == Result.REFUSED
+                                ? testNext(left)
+                                : CompletableFuture.completedFuture(result == Result.ACCEPTED));
     }
 
     /**

@@ -100,6 +100,10 @@ public final class Ranking {
         return barred.test(instance) || hasTried(instance) || refusing.test(instance);
     }
 
+    public boolean isForFirstAttempt() {
+        return tried.isEmpty();
+    }
+
     /** Whether the call has been sent to an instance. */
     public boolean hasTried(ServiceInstance instance) {
         return !tried.isEmpty() && tried.contains(InstanceAddress.of(instance));

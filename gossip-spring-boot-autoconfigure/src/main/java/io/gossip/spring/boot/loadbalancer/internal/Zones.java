@@ -63,10 +63,6 @@ public final class Zones {
         this.nanoTime = nanoTime;
     }
 
-    public String service() {
-        return service;
-    }
-
     /** Whether calls are divided by {@link ZoneShares}, which takes a zone and a bound. */
     public boolean isBounded() {
         return settings.zoneOverload() != null && ownZone.get() != null;
@@ -90,16 +86,11 @@ public final class Zones {
         return new ZoneShares(instances, capacity, callers(), bound);
     }
 
-    /** Whether an instance is known to be in another zone than this application. */
-    public boolean isElsewhere(ServiceInstance instance) {
+    /** Counts a call if it leaves its zone. */
+    void called(ServiceInstance instance) {
         String own = ownZone.get();
         String other = own == null ? "" : ZoneShares.zoneOf(instance);
-        return !other.isEmpty() && !other.equalsIgnoreCase(own);
-    }
-
-    /** Counts a call if it leaves its zone. */
-    public void called(ServiceInstance instance) {
-        if (isElsewhere(instance)) {
+        if (!other.isEmpty() && !other.equalsIgnoreCase(own)) {
             crossing.increment();
         }
     }

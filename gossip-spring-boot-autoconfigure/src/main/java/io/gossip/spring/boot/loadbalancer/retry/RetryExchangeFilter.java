@@ -48,12 +48,7 @@ final class RetryExchangeFilter implements LoadBalancedExchangeFilterFunction {
                             () -> !asked.get(),
                             balancer.obtain().filter(watch(request, attempts, asked), next))
                     .map(response -> attempts.awaitsBody() ? watch(response, attempts) : response)
-                    // Operators also cancel once they have the response, and then read its body.
-                    .doOnCancel(() -> {
-                        if (!attempts.awaitsBody()) {
-                            attempts.end(Outcome.ABANDONED);
-                        }
-                    });
+                    .doOnCancel(attempts::cancelled);
         });
     }
 

@@ -67,7 +67,7 @@ final class RetryGatewayFilter implements GlobalFilter, Ordered {
                     endObservation(exchange, lastFailure.get());
                     exchange.getAttributes().put(GATEWAY_REQUEST_URL_ATTR, url);
                     ServerWebExchangeUtils.removeAlreadyRouted(exchange);
-                    return chain.filter(watched).doOnError(lastFailure::set);
+                    return chain.filter(watched).doOnError(lastFailure::set).doOnCancel(attempts::cancelled);
                 }));
     }
 

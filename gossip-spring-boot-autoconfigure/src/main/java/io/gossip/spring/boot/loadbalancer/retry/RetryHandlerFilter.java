@@ -36,23 +36,30 @@ final class RetryHandlerFilter implements HandlerFilterFunction<ServerResponse, 
     @Override
     public ServerResponse filter(ServerRequest request, HandlerFunction<ServerResponse> next) throws Exception {
         boolean empty = request.servletRequest().getInputStream().isFinished();
-        Attempts attempts = request.servletRequest().getAttribute(Attempts.ATTRIBUTE) instanceof Attempts earlier
-                ? earlier
-                : new Attempts(request.method().name());
-        request.servletRequest().setAttribute(Attempts.ATTRIBUTE, attempts);
+        Attempts attempts = attemptsOf(request);
         ServerResponse response = calls.repeat(attempts, () -> empty, () -> next.handle(request));
         // The gateway copies the body from an attribute after all filters have run, unless one replaces the response.
-        RequestAttributes scope = RequestContextHolder.getRequestAttributes();
-        if (attempts.awaitsBody()
-                && scope != null
-                && MvcUtils.getAttribute(request, BODY) instanceof InputStream body) {
+        if (attempts.awaitsBody() && MvcUtils.getAttribute(request, BODY) instanceof InputStream body) {
             MvcUtils.putAttribute(request, BODY, WatchedBody.of(() -> body, attempts));
-            scope.registerDestructionCallback(
-                    Attempts.ATTRIBUTE, () -> attempts.end(Outcome.SUCCEEDED), RequestAttributes.SCOPE_REQUEST);
         } else {
             attempts.end(Outcome.SUCCEEDED);
         }
         return response;
+    }
+
+    /** The first call must be on the thread of the request. A circuit breaker runs the filters within it on another one. */
+    private static Attempts attemptsOf(ServerRequest request) {
+        if (request.servletRequest().getAttribute(Attempts.ATTRIBUTE) instanceof Attempts earlier) {
+            return earlier;
+        }
+        Attempts attempts = new Attempts(request.method().name());
+        request.servletRequest().setAttribute(Attempts.ATTRIBUTE, attempts);
+        RequestAttributes scope = RequestContextHolder.getRequestAttributes();
+        if (scope != null) {
+            scope.registerDestructionCallback(
+                    Attempts.ATTRIBUTE, () -> attempts.end(Outcome.SUCCEEDED), RequestAttributes.SCOPE_REQUEST);
+        }
+        return attempts;
     }
 
     /**
@@ -76,11 +83,16 @@ final class RetryHandlerFilter implements HandlerFilterFunction<ServerResponse, 
         }
 
         private HandlerFunctionDefinition withFilter(HandlerFunctionDefinition route) {
-            List<HandlerFilterFunction<ServerResponse, ServerResponse>> filters = new ArrayList<>();
-            filters.add(new RetryHandlerFilter(calls.getObject()));
-            filters.addAll(route.higherPrecedenceFilters());
-            return new HandlerFunctionDefinition.Default(
-                    "lb", route.handlerFunction(), route.lowerPrecedenceFilters(), filters);
+            List<HandlerFilterFunction<ServerResponse, ServerResponse>> outer =
+                    new ArrayList<>(route.lowerPrecedenceFilters());
+            outer.add((request, next) -> {
+                attemptsOf(request);
+                return next.handle(request);
+            });
+            List<HandlerFilterFunction<ServerResponse, ServerResponse>> inner =
+                    new ArrayList<>(route.higherPrecedenceFilters());
+            inner.add(0, new RetryHandlerFilter(calls.getObject()));
+            return new HandlerFunctionDefinition.Default("lb", route.handlerFunction(), outer, inner);
         }
     }
 }

@@ -4,7 +4,6 @@ import io.gossip.internal.ProcessWatch;
 import io.gossip.spring.boot.GossipProperties.Loadbalancer;
 import io.gossip.spring.boot.discovery.GossipServiceInstance;
 import io.gossip.spring.boot.loadbalancer.internal.ConnectionTests.Result;
-import io.gossip.spring.boot.loadbalancer.internal.sickness.Judge;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -54,13 +53,9 @@ public final class FakeHosts implements ProcessWatch {
             Connectivity connectivity, boolean useWeights, Supplier<List<ServiceInstance>> members) {
         Loadbalancer settings = new Loadbalancer(
                 true, true, true, true, useWeights, List.of(), null, Map.of("inventory", KEY_HEADER), Map.of());
-        return new BalancedService(
-                "inventory",
-                settings,
-                connectivity,
-                members,
-                new Judge<>(() -> nanos, new SplittableRandom(1)::nextDouble),
-                new Zones("inventory", settings, () -> null, Map::of, () -> nanos));
+        return new BalancedServices(
+                        settings, name -> members.get(), Map::of, () -> nanos, new SplittableRandom(1)::nextDouble)
+                .http("inventory", connectivity, () -> null);
     }
 
     public long nanoTime() {

@@ -9,39 +9,26 @@ import java.util.Locale;
 /**
  * One {@link RandomService}, whose calls go through the starter, through {@link RoundRobin} and through the {@link Oracle}.
  *
- * @param worthLearning whether the callers together have enough calls for each sickness that finding it out can pay
+ * @param avoidingPays whether the callers have enough calls to find each sickness, and the oracle loses hardly a call
  */
 record Comparison(
-        long seed,
-        boolean grpc,
-        List<String> kinds,
-        int calls,
-        boolean worthLearning,
-        Shares ours,
-        Shares roundRobin,
-        Shares oracle) {
+        long seed, boolean grpc, List<String> kinds, int calls, boolean avoidingPays, Shares ours, Shares roundRobin) {
 
     /** A caller needs about five calls to find a sick instance, and some more to notice its recovery. */
     private static final int CALLS_WORTH_LEARNING = 50;
 
-    /**
-     * Percentages of the calls.
-     *
-     * @param lostElsewhere of those that were not avoidable
-     */
-    record Shares(double lost, double avoidable, double lostElsewhere) {
+    /** Percentages of the calls. */
+    record Shares(double lost, double avoidable) {
 
         static Shares of(List<Call> calls) {
-            List<Call> others = calls.stream().filter(any -> !any.avoidable()).toList();
             return new Shares(
                     100.0 * Traffic.lost(calls) / calls.size(),
-                    100.0 * (calls.size() - others.size()) / calls.size(),
-                    100.0 * Traffic.lost(others) / others.size());
+                    100.0 * calls.stream().filter(Call::avoidable).count() / calls.size());
         }
     }
 
     static Comparison of(long seed, boolean grpc) {
-        RandomService service = new RandomService(seed, grpc, HttpCaller::new);
+        RandomService service = new RandomService(seed, grpc, grpc ? GrpcCaller::new : HttpCaller::new);
         List<Call> ours = service.run();
         List<Call> plain = new RandomService(seed, grpc, RoundRobin::new).run();
         assertThat(ours.size()).as("the calls of seed %d", seed).isEqualTo(plain.size());
@@ -49,15 +36,9 @@ record Comparison(
         double needed =
                 (double) CALLS_WORTH_LEARNING * service.traffic.callers.size() * Math.max(service.sicknesses, 1);
         boolean worthLearning = roundRobin.avoidable / 100 * plain.size() >= needed;
-        return new Comparison(
-                seed,
-                grpc,
-                List.copyOf(service.kinds),
-                ours.size(),
-                worthLearning,
-                Shares.of(ours),
-                roundRobin,
-                worthLearning ? Shares.of(new RandomService(seed, grpc, Oracle::new).run()) : roundRobin);
+        boolean pays = worthLearning
+                && Shares.of(new RandomService(seed, grpc, Oracle::new).run()).lost <= service.lostAnyway + 1;
+        return new Comparison(seed, grpc, List.copyOf(service.kinds), ours.size(), pays, Shares.of(ours), roundRobin);
     }
 
     /** By two points more than three standard deviations of the difference between two such runs. */
@@ -65,26 +46,20 @@ record Comparison(
         return ours.lost - roundRobin.lost > 2 + 3 * Math.sqrt(2 * 100 * roundRobin.lost / calls);
     }
 
-    /** The well instances can take the calls of the sick ones without losing more. */
-    boolean avoidingPays() {
-        return worthLearning && oracle.lost <= roundRobin.lostElsewhere + 0.5;
-    }
-
     boolean missesMostOfTheGain() {
-        return avoidingPays() && ours.avoidable > roundRobin.avoidable / 2;
+        return avoidingPays && ours.avoidable > roundRobin.avoidable / 2;
     }
 
     @Override
     public String toString() {
         return String.format(
                 Locale.ROOT,
-                "%n%nSeed %d over %s loses %.1f %% of its calls, round robin %.1f %%, and the oracle %.1f %%. "
+                "%n%nSeed %d over %s loses %.1f %% of its calls, and round robin %.1f %%. "
                         + "Sick instances get %.1f %%, and %.1f %% with round robin:%n%s",
                 seed,
                 grpc ? "gRPC" : "HTTP",
                 ours.lost,
                 roundRobin.lost,
-                oracle.lost,
                 ours.avoidable,
                 roundRobin.avoidable,
                 new RandomService(seed, grpc, RoundRobin::new));

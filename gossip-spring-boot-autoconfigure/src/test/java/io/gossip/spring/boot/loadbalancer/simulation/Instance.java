@@ -145,7 +145,7 @@ final class Instance {
 
     /** Whether it has a fault that no caller could mistake for anything else. */
     boolean isSick() {
-        return refuses || failureRate == 1 || addedSeconds > 0 || isUnhealthy();
+        return refuses || failureRate == 1 || addedSeconds >= 10 * usualSeconds || isUnhealthy();
     }
 
     boolean isUnhealthy() {

@@ -47,7 +47,7 @@ class LimitedCapacityTest {
     }
 
     @ParameterizedTest
-    @EnumSource
+    @EnumSource(names = "QUOTA", mode = EnumSource.Mode.EXCLUDE)
     void aSlowInstanceKeepsItsShareIfTheOthersCannotTakeIt(Overload overload) {
         withSeeds(3, traffic -> {
             traffic.limit(12, overload).callers(1, 30).run(20);
@@ -58,7 +58,7 @@ class LimitedCapacityTest {
     }
 
     @ParameterizedTest
-    @EnumSource
+    @EnumSource(names = "QUOTA", mode = EnumSource.Mode.EXCLUDE)
     void anUnhealthyInstanceKeepsItsShareIfTheOthersCannotTakeIt(Overload overload) {
         withSeeds(3, traffic -> {
             traffic.limit(12, overload).callers(1, 30).run(20);
@@ -109,26 +109,36 @@ class LimitedCapacityTest {
         });
     }
 
-    /** A batch is on its way before any result is known, so the first one is the overdraft. */
+    /** A batch is on its way before any result is known, so each try of moving costs a part of one. */
     @Test
-    void aBatchThatOverloadsTheOthersIsPaidForInFull() {
+    void batchesThatOverloadTheOthersCostLessThanTwoPercentInTwoHours() {
         withSeeds(3, traffic -> {
             traffic.limit(100, Overload.STATUS_503).callers(1, 15).run(60);
             traffic.instances.forEach(any -> any.burst = 350);
             traffic.instance(0).addedSeconds = 0.3;
-            long[] lost = new long[6];
-
-            for (int batch = 0; batch < lost.length; batch++) {
-                for (int call = 0; call < 1_000; call++) {
-                    traffic.after(
-                            30 + call / 10_000.0,
-                            () -> traffic.send(traffic.callers.get(0), Traffic.NO_ZONE, new Kind(0.005, 200)));
-                }
-                lost[batch] = lost(traffic.run(300));
+            for (int call = 0; call < 24_000; call++) {
+                int batch = call / 1_000;
+                traffic.after(
+                        30 + 300 * batch + call % 1_000 / 10_000.0,
+                        () -> traffic.send(traffic.callers.get(0), Traffic.NO_ZONE, new Kind(0.005, 200)));
             }
 
-            assertThat(lost[0]).isPositive();
-            assertThat(lost).endsWith(0, 0, 0, 0, 0);
+            List<Call> calls = traffic.run(7_200);
+
+            assertThat(100.0 * lost(calls) / calls.size()).isStrictlyBetween(0.0, 2.0);
+        });
+    }
+
+    /** A quota shows nothing until it is used up, so each try of moving costs the rest of a period. */
+    @Test
+    void aQuotaThatTheOthersExceedCostsLessThanTwoPercentInTwoHours() {
+        withSeeds(3, traffic -> {
+            traffic.limit(6, Overload.QUOTA).callers(1, 15).run(60);
+            traffic.instance(0).report(SelfReport.UNHEALTHY, true);
+
+            List<Call> calls = traffic.run(7_200);
+
+            assertThat(100.0 * lost(calls) / calls.size()).isStrictlyBetween(0.0, 2.0);
         });
     }
 

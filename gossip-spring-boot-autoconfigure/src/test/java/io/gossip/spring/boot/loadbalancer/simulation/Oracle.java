@@ -31,6 +31,16 @@ final class Oracle implements Caller {
                 prefersZone && 2 * near.stream().filter(Instance::isSick).count() <= near.size();
         List<Instance> well = (stays && !near.isEmpty() ? near : all)
                 .stream().filter(any -> !any.isSick()).toList();
-        return new Sent(RoundRobin.byWeight(well, random.nextDouble()));
+        return new Sent(byWeight(well));
+    }
+
+    private Instance byWeight(List<Instance> instances) {
+        int left = random.nextInt(instances.stream().mapToInt(any -> any.weight).sum());
+        for (int i = 0; ; i++) {
+            left -= instances.get(i).weight;
+            if (left < 0) {
+                return instances.get(i);
+            }
+        }
     }
 }

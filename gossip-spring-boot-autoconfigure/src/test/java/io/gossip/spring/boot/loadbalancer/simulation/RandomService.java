@@ -47,6 +47,9 @@ final class RandomService {
     /** How often an instance falls sick. Each caller has to find that out each time. */
     int sicknesses;
 
+    /** The percentage of calls that are lost wherever they go. */
+    double lostAnyway;
+
     private final SplittableRandom random;
     private final List<String> words = new ArrayList<>();
     private double latency;
@@ -131,6 +134,7 @@ final class RandomService {
         double slow = oneOf(0.0, 0.0, 0.1, 0.4);
         double errors = oneOf(0.0, 0.0, 0.0, 0.02, 0.1);
         double notFound = oneOf(0.0, 0.0, 0.2);
+        lostAnyway = 100 * (errors + notFound);
         boolean tail = random.nextInt(3) == 0;
         traffic.timeout = Math.max(oneOf(1.0, 5.0, 30.0), latency * (slow > 0 ? 60 : 12));
         traffic.onTimeout = oneOf(Outcome.FAILED, Outcome.ABANDONED);
@@ -212,6 +216,7 @@ final class RandomService {
     private void planOutage() {
         double begin = 0.02 * seconds;
         double end = begin + Math.min(60, 0.05 * seconds);
+        lostAnyway += 100 * (end - begin) / seconds;
         boolean showsInHealth = random.nextBoolean();
         for (Instance instance : traffic.listed()) {
             during(begin, end, on -> {

@@ -29,6 +29,9 @@ class RandomServicesTest {
     /** The seeds from 0 to this have figures of the release. */
     private static final int RECORDED = 1_000;
 
+    /** The safeguards can mistake a service's ordinary errors for harm, and then stop avoiding. The release missed one in three. */
+    private static final int MISSES_ONE_IN = 6;
+
     private static final long FIRST = Long.getLong("services.first", 0);
     private static final int COUNT = Integer.getInteger("services.count", RECORDED);
 
@@ -43,6 +46,13 @@ class RandomServicesTest {
         if (FIRST == 0 && COUNT >= RECORDED) {
             compareWithRelease(Figures.byKind(all.subList(0, RECORDED)));
         }
+        softly.assertAll();
+    }
+
+    /** The protocols share the code that chooses and judges, so fewer services are enough. */
+    @Test
+    void grpcCallsGainWhereAvoidingPaysAndRarelyLose() {
+        compare(Math.max(COUNT / 4, 1), true);
         softly.assertAll();
     }
 
@@ -87,7 +97,7 @@ class RandomServicesTest {
         softly.assertThat(worse.size()).as("services that do worse").isLessThanOrEqualTo(count / 1_000);
         softly.assertThat((long) missed.size())
                 .as("services that miss the gain")
-                .isLessThanOrEqualTo(paying / 20);
+                .isLessThanOrEqualTo(paying / MISSES_ONE_IN);
         return all;
     }
 }

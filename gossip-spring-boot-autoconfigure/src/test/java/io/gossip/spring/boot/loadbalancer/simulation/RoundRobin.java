@@ -1,13 +1,15 @@
 package io.gossip.spring.boot.loadbalancer.simulation;
 
+import io.gossip.discovery.internal.Rendezvous;
 import io.gossip.spring.boot.internal.SelfReport;
+import io.gossip.spring.boot.loadbalancer.internal.Keys;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.function.ToDoubleFunction;
 import org.springframework.cloud.client.ServiceInstance;
 
 /**
- * The plain alternative, which shares no code with the starter. It follows the same zones, weights and warm-ups. It passes over
+ * The plain alternative, which shares just the hash of keys with the starter. It follows the same zones, weights and warm-ups. It passes over
  * instances that refuse connections, as gRPC's {@code round_robin} does, and Spring Cloud's with a retry.
  */
 final class RoundRobin implements Caller {
@@ -19,6 +21,7 @@ final class RoundRobin implements Caller {
     private List<ServiceInstance> near = List.of();
     private double[] parts = {};
     private final double[] credit = new double[1000];
+    private Rendezvous<ServiceInstance> owners;
     private int turn;
 
     RoundRobin(Traffic traffic, String zone, SplittableRandom random) {
@@ -32,25 +35,10 @@ final class RoundRobin implements Caller {
         return new Sent(key == null ? traffic.atPort(next().getPort()) : owner(key));
     }
 
-    /** Plain hashing over a registry's healthy instances, or over all if most are unhealthy. */
+    /** There is nothing plainer than the documented hash, and another one would add chance to the comparison. */
     private Instance owner(String key) {
-        List<Instance> all =
-                usable().stream().map(any -> traffic.atPort(any.getPort())).toList();
-        List<Instance> healthy = all.stream().filter(any -> !any.isUnhealthy()).toList();
-        return byWeight(
-                2 * healthy.size() < all.size() ? all : healthy, new SplittableRandom(key.hashCode()).nextDouble());
-    }
-
-    /** @param position from 0 to 1 */
-    static Instance byWeight(List<Instance> instances, double position) {
-        double left = position * instances.stream().mapToInt(any -> any.weight).sum();
-        for (Instance instance : instances) {
-            left -= instance.weight;
-            if (left < 0) {
-                return instance;
-            }
-        }
-        return instances.get(0);
+        refresh();
+        return traffic.atPort(owners.owner(key).getPort());
     }
 
     private List<ServiceInstance> usable() {
@@ -61,10 +49,11 @@ final class RoundRobin implements Caller {
     }
 
     @SuppressWarnings("ReferenceEquality") // a list stays the same object until an instance changes
-    private ServiceInstance next() {
+    private void refresh() {
         if (listed != traffic.members()) {
             listed = traffic.members();
             members = usable();
+            owners = Keys.owners(members, listed);
             near = members.stream()
                     .filter(any -> any.getMetadata().get("zone").equals(zone))
                     .toList();
@@ -76,6 +65,10 @@ final class RoundRobin implements Caller {
                     .mapToDouble(any -> share.applyAsDouble(any) / largest)
                     .toArray();
         }
+    }
+
+    private ServiceInstance next() {
+        refresh();
         while (true) {
             int place = ++turn % near.size();
             int port = near.get(place).getPort();

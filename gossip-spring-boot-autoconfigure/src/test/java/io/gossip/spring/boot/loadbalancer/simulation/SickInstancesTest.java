@@ -81,7 +81,7 @@ class SickInstancesTest {
             assertThat(reaching(0, traffic.run(300))).isLessThan(sickness == Sickness.SLOW ? 70 : 25);
 
             traffic.recover();
-            traffic.run(30);
+            traffic.run(90); // 30 of its turns
             assertThat(reaching(0, traffic.run(30))).isBetween(9L, 11L);
         });
     }

@@ -1,8 +1,10 @@
 package io.gossip.spring.boot.loadbalancer.simulation;
 
 import io.gossip.spring.boot.GossipProperties.Loadbalancer;
+import io.gossip.spring.boot.loadbalancer.internal.BalancedServices;
 import java.util.List;
 import java.util.Map;
+import java.util.SplittableRandom;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -23,4 +25,8 @@ public record Surroundings(
         LongSupplier nanoTime) {
 
     public static final String KEY_HEADER = "key";
+
+    public BalancedServices services(SplittableRandom random) {
+        return new BalancedServices(settings, members, fellows, nanoTime, random::nextDouble);
+    }
 }

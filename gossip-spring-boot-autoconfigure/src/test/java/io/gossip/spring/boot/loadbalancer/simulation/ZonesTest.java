@@ -61,7 +61,7 @@ class ZonesTest {
     }
 
     @ParameterizedTest
-    @EnumSource
+    @EnumSource(names = "QUOTA", mode = EnumSource.Mode.EXCLUDE)
     void aSlowInstanceDoesNotOverloadItsZone(Overload overload) {
         withSeeds(9, traffic -> {
             inZones(traffic, 3).limit(12, overload).caller(0, 30).run(20);
@@ -72,7 +72,7 @@ class ZonesTest {
     }
 
     @ParameterizedTest
-    @EnumSource
+    @EnumSource(names = "QUOTA", mode = EnumSource.Mode.EXCLUDE)
     void theOtherZonesShareTheCallsOfAFullOne(Overload overload) {
         withSeeds(6, traffic -> {
             inZones(traffic, 2).limit(12, overload).caller(0, 40);

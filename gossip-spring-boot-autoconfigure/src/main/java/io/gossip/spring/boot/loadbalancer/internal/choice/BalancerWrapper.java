@@ -8,7 +8,6 @@ import io.gossip.spring.boot.loadbalancer.internal.Hints;
 import java.lang.reflect.InaccessibleObjectException;
 import java.lang.reflect.Method;
 import java.util.concurrent.ThreadLocalRandom;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -54,8 +53,11 @@ public final class BalancerWrapper implements BeanPostProcessor {
                 beans.getBeanProvider(Fallback.class)
                         .ifAvailable(fallback -> log.warn(
                                 "Calls do not fail over to {}, because the application declares its own load balancer '{}'",
-                                fallback.failover().fallback(),
+                                fallback.failover().fallbackName(),
                                 name));
+                beans.getBean(BalancedService.class)
+                        .ineffective()
+                        .notChosenHere("the application declares its own load balancer '" + name + "'");
             }
             return bean;
         }
@@ -64,7 +66,8 @@ public final class BalancerWrapper implements BeanPostProcessor {
         ReactorServiceInstanceLoadBalancer ranking;
         try {
             ranking = isDefault(name)
-                    ? ranking(() -> suppliers.getIfAvailable(NoopServiceInstanceListSupplier::new), roundRobin())
+                    ? ranking(
+                            () -> suppliers.getIfAvailable(NoopServiceInstanceListSupplier::new), Chooser.roundRobin())
                     : ranking(SpringCloudWorkarounds.suppliersOf(bean), counterOf(bean));
         } catch (ReflectiveOperationException | ClassCastException | InaccessibleObjectException e) {
             log.warn(
@@ -109,7 +112,7 @@ public final class BalancerWrapper implements BeanPostProcessor {
             Supplier<ServiceInstanceListSupplier> chain, IntSupplier counter) {
         BalancedService service = beans.getBean(BalancedService.class);
         LoadBalancerClientFactory factory = beans.getBean(LoadBalancerClientFactory.class);
-        Hints hints = new Hints(factory.getProperties(service.name()));
+        Hints hints = new Hints(factory.getProperties(service.name().called()));
         Connectivity connectivity = testsConnections.get() ? beans.getBean(Connectivity.class) : null;
         RankingLoadBalancer own = new RankingLoadBalancer(service, counter, chain, hints, connectivity);
         Fallback fallback = beans.getBeanProvider(Fallback.class).getIfAvailable();
@@ -117,15 +120,12 @@ public final class BalancerWrapper implements BeanPostProcessor {
             return own;
         }
         RankingLoadBalancer other = new RankingLoadBalancer(
-                fallback.service(),
-                roundRobin(),
+                fallback.failover().fallback(),
+                Chooser.roundRobin(),
                 () -> FallbackSuppliers.like(chain, fallback, factory),
                 hints,
                 connectivity);
-        return new FailoverLoadBalancer(own, other, fallback, beans.getBean(Connectivity.class), System::nanoTime);
-    }
-
-    private static IntSupplier roundRobin() {
-        return new AtomicInteger(ThreadLocalRandom.current().nextInt(1000))::incrementAndGet;
+        return new FailoverLoadBalancer(
+                own, other, fallback.failover(), beans.getBean(Connectivity.class), System::nanoTime);
     }
 }

@@ -1,13 +1,14 @@
 package io.gossip.spring.boot.loadbalancer.internal.choice;
 
+import static java.util.function.Predicate.not;
+
 import io.gossip.runtime.Printable;
 import io.gossip.spring.boot.loadbalancer.internal.Attempts;
 import io.gossip.spring.boot.loadbalancer.internal.ConnectionTests.Result;
 import io.gossip.spring.boot.loadbalancer.internal.Connectivity;
 import io.gossip.spring.boot.loadbalancer.internal.Failover;
-import io.gossip.spring.boot.loadbalancer.internal.Failover.Standing;
-import io.gossip.spring.boot.loadbalancer.internal.Fallback;
 import io.gossip.spring.boot.loadbalancer.internal.InstanceAddress;
+import io.gossip.spring.boot.loadbalancer.internal.Rank;
 import io.gossip.spring.boot.loadbalancer.internal.Ranking;
 import java.time.Duration;
 import java.util.HashSet;
@@ -24,6 +25,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.cloud.client.ServiceInstance;
 import org.springframework.cloud.client.loadbalancer.Request;
+import org.springframework.cloud.client.loadbalancer.RequestData;
 import org.springframework.cloud.client.loadbalancer.Response;
 import org.springframework.cloud.client.loadbalancer.RetryableRequestContext;
 import org.springframework.cloud.loadbalancer.core.ReactorServiceInstanceLoadBalancer;
@@ -31,7 +33,7 @@ import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
 /**
- * Hands each attempt of a call to the load balancer of a service or to that of its fallback, by the rule of {@link Failover}.
+ * Hands each attempt of a call to the load balancer of a service or to that of its fallback, whichever has the better {@link Rank}.
  * It repeats nothing: a call reaches the fallback after a refusal just as it would reach another instance.
  */
 @SuppressWarnings("rawtypes") // as Spring Cloud declares Request
@@ -61,7 +63,6 @@ final class FailoverLoadBalancer implements ReactorServiceInstanceLoadBalancer {
 
     private final RankingLoadBalancer own;
     private final RankingLoadBalancer other;
-    private final Fallback fallback;
     private final Failover failover;
     private final Connectivity connectivity;
     private final LongSupplier nanoTime;
@@ -75,13 +76,12 @@ final class FailoverLoadBalancer implements ReactorServiceInstanceLoadBalancer {
     FailoverLoadBalancer(
             RankingLoadBalancer own,
             RankingLoadBalancer other,
-            Fallback fallback,
+            Failover failover,
             Connectivity connectivity,
             LongSupplier nanoTime) {
         this.own = own;
         this.other = other;
-        this.fallback = fallback;
-        this.failover = fallback.failover();
+        this.failover = failover;
         this.connectivity = connectivity;
         this.nanoTime = nanoTime;
         this.ownRetests = new Retests(connectivity, nanoTime);
@@ -91,6 +91,10 @@ final class FailoverLoadBalancer implements ReactorServiceInstanceLoadBalancer {
 
     @Override
     public Mono<Response<ServiceInstance>> choose(Request request) {
+        RequestData call = Attempts.dataOf(request);
+        if (call != null && call.getHeaders() != null && call.getHeaders().containsHeader(Failover.HEADER)) {
+            return own.choose(request);
+        }
         Lookup there = lookUpFallback(request);
         if (!prepared.get() && !prepared.getAndSet(true)) {
             // A first lookup may take time and another thread, which should not happen in the moment of trouble.
@@ -114,7 +118,7 @@ final class FailoverLoadBalancer implements ReactorServiceInstanceLoadBalancer {
         if (!warned.getAndSet(true)) {
             log.warn(
                     "The instance suppliers of {} have failed. Calls cannot fail over to that service until they work again. This is logged once",
-                    Printable.of(failover.fallback()),
+                    Printable.of(failover.fallbackName()),
                     failure);
         }
     }
@@ -133,7 +137,8 @@ final class FailoverLoadBalancer implements ReactorServiceInstanceLoadBalancer {
         long now = nanoTime.getAsLong();
         if (last == null || now - last.nanos >= TEST_AGAIN_AFTER) {
             Boolean before = (last != null && now - last.nanos < TEST_HOLDS_FOR) ? last.accepts.getNow(false) : null;
-            last = new Reach(now, failover.accepts(there, connectivity::test), before);
+            last = new Reach(
+                    now, connectivity.anyAccepts(there.stream().filter(not(failover.fallback()::isDoubtful))), before);
             reach = last;
         }
         return last.before == null && RankingLoadBalancer.canWait(attempts) && !last.accepts.isDone()
@@ -187,9 +192,8 @@ final class FailoverLoadBalancer implements ReactorServiceInstanceLoadBalancer {
             return (away ? there.offered() : Mono.just(offered))
                     .flatMap(list -> balancer(away).choose(list, lookup(away), attempts, refused -> {
                         refusing.addAll(refused);
-                        if (refused.size() + RankingLoadBalancer.tried(attempts).size()
-                                >= RankingLoadBalancer.MOST_TESTS) {
-                            givenUp = any -> fallback.has(any) == away;
+                        if (refused.size() + RankingLoadBalancer.tried(attempts).size() >= Connectivity.MOST_TESTS) {
+                            givenUp = any -> failover.isAtFallback(any) == away;
                         }
                         return failsOver(offered)
                                 .filter(now -> now != away)
@@ -201,15 +205,17 @@ final class FailoverLoadBalancer implements ReactorServiceInstanceLoadBalancer {
             ServiceInstance previous = previous();
             if (previous != null && !RankingLoadBalancer.isIdempotent(request)) {
                 // Spring's retry for WebClient repeats even a POST that has arrived.
-                return Mono.just(fallback.has(previous));
+                return Mono.just(failover.isAtFallback(previous));
             }
-            if (failover.standing(offered, this::isUnreachable) == Standing.USABLE) {
+            if (rank(offered) == Rank.USABLE) {
                 return Mono.just(false);
             }
             // Spring Cloud hides the instance that a retry comes from, which may have answered with an error.
             return compare(
                     offered,
-                    previous == null || offered.isEmpty() || fallback.has(previous) ? List.of() : List.of(previous));
+                    previous == null || offered.isEmpty() || failover.isAtFallback(previous)
+                            ? List.of()
+                            : List.of(previous));
         }
 
         /** Compares the instances that the suppliers allow for the call, and not just those that they prefer. */
@@ -217,22 +223,19 @@ final class FailoverLoadBalancer implements ReactorServiceInstanceLoadBalancer {
             Set<ServiceInstance> refusingHere = ConcurrentHashMap.newKeySet();
             Set<ServiceInstance> refusingThere = ConcurrentHashMap.newKeySet();
             return ranked(here, refusingHere).flatMap(allowed -> {
-                Standing standing = failover.standing(
-                        Stream.of(offered, allowed, hidden)
-                                .flatMap(List::stream)
-                                .toList(),
-                        this::isUnreachable);
-                Mono<Boolean> isBetter = switch (standing) {
+                Rank rank = rank(Stream.of(offered, allowed, hidden)
+                        .flatMap(List::stream)
+                        .toList());
+                Mono<Boolean> isBetter = switch (rank) {
                     case USABLE -> Mono.just(false);
                     case DOUBTFUL ->
                         promptly(ranked(there, refusingThere))
-                                .flatMap(
-                                        far -> isBetter(far, standing) ? isReachable(far, attempts) : Mono.just(false));
-                    case UNREACHABLE ->
-                        ranked(there, refusingThere)
-                                .map(far -> offered.isEmpty() ? !far.isEmpty() : isBetter(far, standing));
+                                .flatMap(far ->
+                                        rank(far).isBetterThan(rank) ? isReachable(far, attempts) : Mono.just(false));
+                    case UNREACHABLE, MISSING ->
+                        ranked(there, refusingThere).map(far -> rank(far).isBetterThan(rank));
                 };
-                Duration rescue = standing == Standing.UNREACHABLE ? RESCUE_WAIT : Duration.ZERO;
+                Duration rescue = rank.isBetterThan(Rank.UNREACHABLE) ? Duration.ZERO : RESCUE_WAIT;
                 return isBetter.flatMap(away -> (away
                                 ? ownRetests.anyIsBack(refusingHere, ifItCanWait(RETURN_WAIT))
                                 : otherRetests.anyIsBack(refusingThere, ifItCanWait(rescue)))
@@ -248,13 +251,13 @@ final class FailoverLoadBalancer implements ReactorServiceInstanceLoadBalancer {
                 }
                 return isUnreachable(any);
             };
-            return side.ranked(new Ranking(unreachable, any -> false).withUnwell(failover::isDoubtful))
+            return side.ranked(new Ranking(unreachable, any -> false).withUnwell(failover.fallback()::isDoubtful))
                     .doOnNext(best ->
                             best.stream().filter(connectivity::isRefusing).forEach(remembered::add));
         }
 
-        private boolean isBetter(List<ServiceInstance> instances, Standing than) {
-            return failover.standing(instances, this::isUnreachable).isBetterThan(than);
+        private Rank rank(List<ServiceInstance> instances) {
+            return own.chooser().rank(instances, this::isUnreachable);
         }
 
         private boolean isUnreachable(ServiceInstance instance) {
@@ -281,11 +284,8 @@ final class FailoverLoadBalancer implements ReactorServiceInstanceLoadBalancer {
             if (chosen == null) {
                 return;
             }
-            boolean away = fallback.has(chosen);
-            failover.chose(away);
-            if (away) {
-                failover.countCall();
-            }
+            boolean away = failover.isAtFallback(chosen);
+            failover.called(away);
             if (attempts != null) {
                 attempts.chosenBy(failover, balancer(!away).hasUntried(lookup(!away), attempts));
             }

@@ -26,7 +26,7 @@ final class FallbackSuppliers {
         if (kinds.equals(new SupplierChain(fallback::defaultSuppliers).kinds())) {
             return fallback.defaultSuppliers();
         }
-        String name = fallback.failover().fallback();
+        String name = fallback.failover().fallbackName();
         String problem;
         try {
             ServiceInstanceListSupplier configured = factory.getInstance(name, ServiceInstanceListSupplier.class);

@@ -2,29 +2,23 @@ package io.gossip.spring.boot.loadbalancer.internal.choice;
 
 import static java.util.function.Predicate.not;
 
-import io.gossip.discovery.internal.Rendezvous;
 import io.gossip.runtime.Printable;
 import io.gossip.spring.boot.internal.NonBlockingThreads;
-import io.gossip.spring.boot.internal.SelfReport;
 import io.gossip.spring.boot.loadbalancer.internal.Attempts;
 import io.gossip.spring.boot.loadbalancer.internal.BalancedService;
 import io.gossip.spring.boot.loadbalancer.internal.ConnectionTests.Result;
 import io.gossip.spring.boot.loadbalancer.internal.Connectivity;
 import io.gossip.spring.boot.loadbalancer.internal.Hints;
 import io.gossip.spring.boot.loadbalancer.internal.InstanceAddress;
-import io.gossip.spring.boot.loadbalancer.internal.Keys;
-import io.gossip.spring.boot.loadbalancer.internal.ListCache;
 import io.gossip.spring.boot.loadbalancer.internal.Ranking;
-import io.gossip.spring.boot.loadbalancer.internal.ZoneShares;
-import io.gossip.spring.boot.loadbalancer.internal.sickness.Trouble;
+import io.gossip.spring.boot.loadbalancer.internal.choice.Chooser.Call;
+import io.gossip.spring.boot.loadbalancer.internal.choice.Chooser.Choice;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import java.util.function.IntSupplier;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -43,27 +37,17 @@ import org.springframework.util.function.SingletonSupplier;
 import reactor.core.publisher.Mono;
 
 /**
- * Gives the instances their {@link Turns}, in place of one of Spring Cloud's load balancers. An instance passes if:
+ * Takes the place of one of Spring Cloud's load balancers. It asks the suppliers for the instances, lets the {@link Chooser} decide, and
+ * does the waiting: for the instances beyond the preferred ones, and for connection tests.
  *
- * <ol>
- *   <li>the {@link Ranking} overrules it, for instance because the call has been sent there already,
- *   <li>it is unwell, and the call is not its trial,
- *   <li>the call might not be repeatable, the instance is not known to accept connections, and a test shows that it
- *       refuses them while another instance does not. No client has seen the call by then, so nothing was sent.
- * </ol>
- *
- * <p>If the load of zones is bounded, the zones take {@linkplain ZoneTurns turns} first. A call with a key takes no turn,
- * but goes to the {@linkplain Keys owner} of the key. The second rule does not apply to it, because each caller has its
- * own opinion of which instances are unwell.
+ * <p>An instance is tested if the call might not be repeatable, and the instance is not known to accept connections. If it refuses them
+ * while another instance does not, the call goes there. No client has seen the call by then, so nothing was sent.
  */
 @SuppressWarnings("rawtypes") // as Spring Cloud declares Request
 public final class RankingLoadBalancer implements ReactorServiceInstanceLoadBalancer {
 
     /** Idempotent and without a body, so that every client can repeat them. */
     private static final Set<String> REPEATABLE = Set.of("GET", "HEAD", "OPTIONS", "TRACE");
-
-    /** How many refusing instances one call tests. */
-    static final int MOST_TESTS = 16;
 
     /** Operators know this warning from the load balancer that this one replaces. */
     private static final Logger log = LoggerFactory.getLogger(RoundRobinLoadBalancer.class);
@@ -72,10 +56,7 @@ public final class RankingLoadBalancer implements ReactorServiceInstanceLoadBala
     private final SupplierChain suppliers;
     private final Hints hints;
     private final @Nullable Connectivity connectivity;
-    private final Supplier<Turns> turns;
-    private final Supplier<Moves> moves;
-    private final Supplier<ZoneTurns> zoneTurns;
-    private final ListCache<Rendezvous<ServiceInstance>> owners;
+    private final Supplier<Chooser> chooser;
 
     /**
      * @param counter returns the number of the next turn
@@ -90,20 +71,25 @@ public final class RankingLoadBalancer implements ReactorServiceInstanceLoadBala
         this.service = service;
         this.suppliers = new SupplierChain(chain);
         this.hints = hints;
-        this.owners = new ListCache<>(offered -> Keys.owners(offered, service.listed()));
         this.connectivity = connectivity;
-        this.turns = SingletonSupplier.of(() -> turns(counter));
-        this.moves = SingletonSupplier.of(() -> new Moves(service, turns(new AtomicInteger()::getAndIncrement)));
-        this.zoneTurns = SingletonSupplier.of(() -> new ZoneTurns(
-                service.zones(),
-                () -> turns(new AtomicInteger(counter.getAsInt())::getAndIncrement),
-                counter.getAsInt()));
+        this.chooser = SingletonSupplier.of(() -> newChooser(counter));
         service.startMovingCalls();
     }
 
-    /** Spring Cloud's weighted lists already repeat each instance according to its weight. */
-    private Turns turns(IntSupplier counter) {
-        return new Turns(counter, service.judge()::order, service.usesWeights() && !suppliers.isWeighted());
+    /** Not before the first call, because the suppliers may not exist earlier. */
+    private Chooser newChooser(IntSupplier counter) {
+        suppliers
+                .narrowingPreference()
+                .ifPresent(supplier -> service.ineffective()
+                        .notRouted("Spring Cloud's " + supplier
+                                + " narrows the list of instances first. Remove it, for instance from"
+                                + " spring.cloud.loadbalancer.configurations"));
+        // Spring Cloud's weighted lists already repeat each instance according to its weight.
+        return new Chooser(service, counter, service.settings().useWeights() && !suppliers.isWeighted());
+    }
+
+    Chooser chooser() {
+        return chooser.get();
     }
 
     @Override
@@ -114,7 +100,10 @@ public final class RankingLoadBalancer implements ReactorServiceInstanceLoadBala
     }
 
     Lookup lookUp(Request request) {
-        return suppliers.lookUp(request);
+        Lookup lookup = suppliers.lookUp(request);
+        return suppliers.hasConstantLists()
+                ? lookup
+                : new Lookup(request, lookup.lists().map(service::current));
     }
 
     /** @param elsewhere may answer a call instead if all instances refuse its test, and gets their addresses; null if nothing can */
@@ -124,7 +113,9 @@ public final class RankingLoadBalancer implements ReactorServiceInstanceLoadBala
             @Nullable Attempts attempts,
             @Nullable Function<Set<InstanceAddress>, Mono<Response<ServiceInstance>>> elsewhere) {
         if (offered.isEmpty()) {
-            log.warn("No servers available for service: {}", Printable.of(service.name()));
+            log.warn(
+                    "No servers available for service: {}",
+                    Printable.of(service.name().toString()));
             return Mono.just(new EmptyResponse());
         }
         // A call has few attempts, and must not spend them all before it learns that it should go elsewhere.
@@ -162,67 +153,16 @@ public final class RankingLoadBalancer implements ReactorServiceInstanceLoadBala
         if (!suppliers.isRanked()) {
             service.refresh();
         }
+        String key = service.keyOf(request);
         Ranking ranking = ranking(request, tried);
         boolean hasSession = offered.size() == 1 && suppliers.isSticky();
-        String key = service.keyOf(request);
-        if (key != null && !hasSession) {
-            return owner(key, offered, lookup, ranking);
+        Choice choice = chooser().choose(offered, new Call(ranking, key, isIdempotent(request), hasSession));
+        if (choice == null) {
+            return lookup.best(offered, ranking).map(best -> chooser().oneOf(best, key));
         }
-        Predicate<ServiceInstance> usable =
-                any -> !ranking.overrules(any, offered) && (hasSession || !service.isDrained(any));
-        ZoneShares shares = service.zones().isBounded() ? zoneTurns.get().sharesAmong(offered) : null;
-        ServiceInstance turn = shares == null
-                ? turns.get().next(offered, usable)
-                : zoneTurns.get().next(shares, usable);
-        if (turn == null) {
-            return lookup.best(offered, ranking).map(best -> oneOf(best, request));
-        }
-        InstanceAddress address = InstanceAddress.of(turn);
-        if (tried.isEmpty() && !hasSession) {
-            service.judge().offered(address, pool(turn, offered), shares != null && shares.isRemote(turn));
-        }
-        // The errors of a session's instance may be those of other users.
-        Trouble trouble = hasSession && !SelfReport.isUnhealthy(turn)
-                ? null
-                : service.judge().objection(address, isIdempotent(request));
-        if (trouble == null) {
-            moves.get().stays();
-            return Mono.just(turn);
-        }
-        List<ServiceInstance> near = offered.stream().filter(usable).toList();
-        if (shares != null && shares.zones().size() > 1) {
-            // The zone may be at its bound already. Equal parts for all instances raise each by as much as the average.
-            List<ServiceInstance> inZone =
-                    near.stream().filter(not(shares::isRemote)).toList();
-            List<ServiceInstance> far = near.stream().filter(shares::isRemote).toList();
-            return Mono.just(moves.get().from(turn, trouble, inZone, far));
-        }
-        return (moves.get().leave(near) ? beyond(offered, lookup, tried) : Mono.just(List.<ServiceInstance>of()))
-                .map(far -> moves.get().from(turn, trouble, near, far));
-    }
-
-    /** The owner of a key, or its first substitute that the call can go to. */
-    private Mono<ServiceInstance> owner(String key, List<ServiceInstance> offered, Lookup lookup, Ranking ranking) {
-        ServiceInstance owner = owners.in(service.listed(), offered).owner(key, any -> !ranking.rulesOut(any));
-        return owner != null
-                ? Mono.just(owner)
-                : lookup.best(offered, ranking).map(best -> oneOf(best, lookup.request()));
-    }
-
-    /** Chooses among the instances that are left for a call, of which there is at least one. */
-    private ServiceInstance oneOf(List<ServiceInstance> left, Request request) {
-        String key = service.keyOf(request);
-        return key == null
-                ? moves.get().next(left)
-                : Objects.requireNonNull(Keys.owners(left, service.listed()).owner(key));
-    }
-
-    /** Instances that a hint or a filter selects may get other kinds of calls than the rest. */
-    private static int pool(ServiceInstance turn, List<ServiceInstance> offered) {
-        return 31
-                        * (31 * Hints.of(turn).hashCode()
-                                + InstanceAddress.of(offered.get(0)).hashCode())
-                + offered.size();
+        return choice.leaving() == null
+                ? Mono.just(choice.instance())
+                : beyond(offered, lookup, tried).map(choice::given);
     }
 
     static boolean isIdempotent(Request request) {
@@ -258,7 +198,7 @@ public final class RankingLoadBalancer implements ReactorServiceInstanceLoadBala
             attempts.add(instance, hasUntried(lookup, attempts));
         }
         suppliers.selected(instance);
-        service.zones().called(instance);
+        service.called(instance, service.keyOf(lookup.request()) != null);
         return new DefaultResponse(instance);
     }
 
@@ -307,7 +247,7 @@ public final class RankingLoadBalancer implements ReactorServiceInstanceLoadBala
                         return Mono.just(instance);
                     }
                     tried.add(InstanceAddress.of(instance));
-                    return tried.size() < MOST_TESTS
+                    return tried.size() < Connectivity.MOST_TESTS
                             ? untried(lookup, tried).flatMap(next -> firstNotRefusing(next, lookup, tried))
                             : Mono.empty();
                 });
@@ -321,6 +261,6 @@ public final class RankingLoadBalancer implements ReactorServiceInstanceLoadBala
                 .flatMap(offered -> lookup.best(offered, ranking))
                 .map(best -> best.stream().filter(not(ranking::hasTried)).toList())
                 .filter(not(List::isEmpty))
-                .map(untried -> oneOf(untried, lookup.request()));
+                .map(untried -> chooser().oneOf(untried, service.keyOf(lookup.request())));
     }
 }

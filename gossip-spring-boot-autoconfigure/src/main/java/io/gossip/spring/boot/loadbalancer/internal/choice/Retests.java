@@ -4,7 +4,6 @@ import static java.util.function.Predicate.not;
 
 import io.gossip.spring.boot.loadbalancer.internal.Attempts;
 import io.gossip.spring.boot.loadbalancer.internal.Connectivity;
-import io.gossip.spring.boot.loadbalancer.internal.Failover;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -43,7 +42,7 @@ final class Retests {
         testedAt = now;
         List<ServiceInstance> order = new ArrayList<>(refusing);
         Collections.shuffle(order); // one round may not get to all of them
-        CompletableFuture<Boolean> test = Failover.anyAccepts(order.stream(), connectivity::test);
+        CompletableFuture<Boolean> test = connectivity.anyAccepts(order.stream());
         Mono<Boolean> waited = test.isDone() || patience.isZero()
                 ? Mono.just(false)
                 : Attempts.await(test.completeOnTimeout(false, patience.toNanos(), TimeUnit.NANOSECONDS));

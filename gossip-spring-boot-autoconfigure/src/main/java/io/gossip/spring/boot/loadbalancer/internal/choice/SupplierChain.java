@@ -6,6 +6,7 @@ import io.gossip.spring.boot.loadbalancer.PreferredInstanceListSupplier;
 import io.gossip.spring.boot.loadbalancer.internal.Ranking;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -52,6 +53,7 @@ final class SupplierChain {
     private final SingletonSupplier<Boolean> sticky;
     private final SingletonSupplier<Boolean> ranked;
     private final SingletonSupplier<Boolean> allSpringClouds;
+    private final SingletonSupplier<Boolean> constantLists;
 
     SupplierChain(Supplier<ServiceInstanceListSupplier> chain) {
         this.top = SingletonSupplier.of(chain);
@@ -59,6 +61,7 @@ final class SupplierChain {
         this.sticky = SingletonSupplier.of(() -> has(RequestBasedStickySessionServiceInstanceListSupplier.class));
         this.ranked = SingletonSupplier.of(() -> has(PreferredInstanceListSupplier.class));
         this.allSpringClouds = SingletonSupplier.of(() -> links().stream().allMatch(SupplierChain::isSpringClouds));
+        this.constantLists = SingletonSupplier.of(() -> isOurs(kinds().get(0)) || isWeighted());
     }
 
     /** Call this on the thread of the caller. Spring Cloud's suppliers read no thread-local values, so they may also be asked later. */
@@ -76,6 +79,24 @@ final class SupplierChain {
     /** Whether the chain repeats each instance according to its weight. */
     boolean isWeighted() {
         return has(WeightedServiceInstanceListSupplier.class);
+    }
+
+    /** Whether each list is known to stay as it is, so that it needs no copy. Weighted lists would be too long to copy. */
+    boolean hasConstantLists() {
+        return constantLists.obtain();
+    }
+
+    /** The name of a supplier that hides instances from all calls, whatever their key and the load of the zones. */
+    Optional<String> narrowingPreference() {
+        return kinds().stream()
+                .filter(kind -> PREFERENCES.contains(kind)
+                        && kind != RequestBasedStickySessionServiceInstanceListSupplier.class)
+                .map(Class::getSimpleName)
+                .findFirst();
+    }
+
+    private static boolean isOurs(Class<?> supplier) {
+        return supplier.getPackageName().equals(PreferredInstanceListSupplier.class.getPackageName());
     }
 
     /** Whether the chain keeps a session with its instance. */
@@ -216,8 +237,13 @@ final class SupplierChain {
                 Function<ServiceInstanceListSupplier, Flux<List<ServiceInstance>>> ask) {
             return first(() -> ask.apply(preference))
                     .contextWrite(context -> context.delete(Ranking.class))
-                    .flatMapMany(preferred ->
-                            preferred.stream().allMatch(ranking::avoids) ? usual.map(ranking::best) : usual);
+                    .flatMapMany(preferred -> usual.map(all -> hideIfBad(preferred, all, ranking)));
+        }
+
+        /** Judges the delegate's objects, because the preference may have kept one with outdated reports. */
+        private static List<ServiceInstance> hideIfBad(
+                List<ServiceInstance> preferred, List<ServiceInstance> all, Ranking ranking) {
+            return all.stream().filter(preferred::contains).allMatch(ranking::avoids) ? ranking.best(all) : all;
         }
     }
 

@@ -6,6 +6,9 @@ import java.util.function.DoubleSupplier;
 /** A period that is longer each time it soon has to begin again. Any thread may read it. */
 final class Backoff {
 
+    /** A period ends earlier by up to this part of it. */
+    private static final double SCATTER = 0.25;
+
     private final long shortest;
     private final int growth;
     private final long longest;
@@ -22,10 +25,15 @@ final class Backoff {
         this.end = now;
     }
 
+    /**
+     * The pauses of moves. The first is long enough for a queue to drain. The second try of a move that does harm follows soon, in case
+     * the harm was bad luck, and later ones are too rare to matter.
+     */
     static Backoff ofPauses(DoubleSupplier random, long now) {
         return new Backoff(Duration.ofSeconds(20), 4, Duration.ofMinutes(10), random, now);
     }
 
+    /** Begins the shortest period if the last one is long ago, and otherwise a longer one. */
     void begin(long now) {
         begin(now - end < growth * Math.max(length, growth * shortest) ? growth * length : 0, now);
     }
@@ -33,7 +41,7 @@ final class Backoff {
     /** Begins a period of this length, as far as the limits allow. */
     void begin(long nanos, long now) {
         length = Math.max(shortest, Math.min(nanos, longest));
-        end = now + length - (long) (random.getAsDouble() * length / 4);
+        end = now + length - (long) (random.getAsDouble() * length * SCATTER);
     }
 
     boolean isOver(long now) {

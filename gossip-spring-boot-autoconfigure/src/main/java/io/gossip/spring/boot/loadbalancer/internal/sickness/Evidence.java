@@ -12,7 +12,10 @@ final class Evidence {
     /** Even perfect peers count as having this share of bad calls, so that a few bad calls prove nothing. */
     static final double NEGLIGIBLE = 0.02;
 
-    /** The weight of five bad calls in a row if the peers have none. */
+    /** So many bad calls in a row are a proof if the peers have none. */
+    static final int CALLS_OF_PROOF = 5;
+
+    /** Less than their weight, and more than that of one call fewer. */
     private static final double PROOF = 14;
 
     /** So much more confirms a proof, and so much less ends it: one such bad call, or five good ones. */

@@ -7,33 +7,33 @@ import org.jspecify.annotations.Nullable;
 /** The calls that have not ended. Only the last late ones are kept, because a cancelled call may never be reported. */
 final class OpenCalls {
 
-    record Call(int id, CalledInstance instance, long began, boolean late) {}
+    record OpenCall(int id, CalledInstance instance, long began, boolean late) {}
 
     private static final int MOST_LATE = 10_000;
 
-    private final Map<Integer, Call> onTime = new LinkedHashMap<>();
-    private final Map<Integer, Call> late = new LinkedHashMap<>();
+    private final Map<Integer, OpenCall> onTime = new LinkedHashMap<>();
+    private final Map<Integer, OpenCall> late = new LinkedHashMap<>();
 
     void start(int id, CalledInstance instance, long now) {
         onTime.remove(id);
-        onTime.put(id, new Call(id, instance, now, false));
+        onTime.put(id, new OpenCall(id, instance, now, false));
     }
 
     @Nullable
-    Call end(int id) {
-        Call call = onTime.remove(id);
+    OpenCall end(int id) {
+        OpenCall call = onTime.remove(id);
         return call != null ? call : late.remove(id);
     }
 
     /** Marks one call that began before a time as late, and returns it. */
     @Nullable
-    Call nextLate(long before) {
-        Call oldest = onTime.isEmpty() ? null : onTime.values().iterator().next();
+    OpenCall nextLate(long before) {
+        OpenCall oldest = onTime.isEmpty() ? null : onTime.values().iterator().next();
         if (oldest == null || oldest.began - before >= 0) {
             return null;
         }
         onTime.remove(oldest.id);
-        late.put(oldest.id, new Call(oldest.id, oldest.instance, oldest.began, true));
+        late.put(oldest.id, new OpenCall(oldest.id, oldest.instance, oldest.began, true));
         if (late.size() > MOST_LATE) {
             late.remove(late.keySet().iterator().next());
         }

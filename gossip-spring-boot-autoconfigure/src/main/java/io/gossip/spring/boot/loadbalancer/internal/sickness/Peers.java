@@ -19,6 +19,15 @@ final class Peers<K> {
     /** Keeps a failed call cheap in a large service. */
     private static final int MOST_PEERS = 64;
 
+    /** An instance is a peer if it has had a call within so many rounds. */
+    private static final int RECENT_ROUNDS = 4;
+
+    /** An instance that has had no call for so many rounds gets no turns. One that rests still gets its trials. */
+    private static final long IDLE_ROUNDS = 64;
+
+    /** One failure confirms a report of errors while the peers fail no more often than this. */
+    private static final double RARELY = 2 * Evidence.NEGLIGIBLE;
+
     final Map<K, CalledInstance> all = new ConcurrentHashMap<>();
 
     /** Changes whenever an instance has a bad call although it already looks worse than its peers. */
@@ -74,7 +83,7 @@ final class Peers<K> {
         for (CalledInstance instance : all.values()) {
             if (!instance.unhealthy
                     && now - instance.lastCall > IDLE
-                    && calls - instance.lastNumber > (long) MOST_PEERS * all.size()) {
+                    && calls - instance.lastNumber > IDLE_ROUNDS * all.size()) {
                 instance.failures.forget();
                 instance.lateness.forget();
             }
@@ -107,7 +116,7 @@ final class Peers<K> {
         if (instance.reportsErrors
                 && !instance.contradicted
                 && instance.failures.results.badAmongLast(1) == 1
-                && rateOfPeers(instance, any -> any.failures) <= 2 * Evidence.NEGLIGIBLE) {
+                && rateOfPeers(instance, any -> any.failures) <= RARELY) {
             instance.failures.prove();
             instance.isStillFailing(now);
         }
@@ -126,7 +135,7 @@ final class Peers<K> {
      * at the moment, so a sudden rise shows in their last few. An instance of another zone may be late because of its distance.
      */
     private double rateOfPeers(CalledInstance instance, Function<CalledInstance, Evidence> kind) {
-        long oldest = calls - 4 * Math.max(all.size(), instance.lastGap);
+        long oldest = calls - RECENT_ROUNDS * Math.max(all.size(), instance.lastGap);
         double[] rates = all.values().stream()
                 .filter(peer -> peer != instance && peer.lastNumber >= oldest && peer.getsCallsLike(instance))
                 .filter(peer -> peer.remote || !instance.remote || kind.apply(peer) == peer.failures)

@@ -14,6 +14,9 @@ final class UsualLatency {
     /** ...and this much longer, which is more than an ordinary pause of a garbage collector. */
     private static final long MARGIN = Duration.ofMillis(150).toNanos();
 
+    /** A call may have met a queue if it takes twice as long as usual, and this much longer, which is more than the scheduler's jitter. */
+    private static final long JITTER = Duration.ofMillis(30).toNanos();
+
     /** The steps begin large, and shrink during this many calls. */
     private static final int LEARNING = 100;
 
@@ -44,6 +47,6 @@ final class UsualLatency {
 
     /** How much longer than usual a call has taken, or 0 if that is too little to come from a queue. */
     long delayOf(long duration) {
-        return duration > 2 * nanos + MARGIN / 5.0 ? duration - (long) nanos : 0;
+        return duration > 2 * nanos + JITTER ? duration - (long) nanos : 0;
     }
 }

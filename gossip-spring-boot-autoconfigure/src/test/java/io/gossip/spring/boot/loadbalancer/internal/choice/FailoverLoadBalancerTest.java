@@ -3,14 +3,12 @@ package io.gossip.spring.boot.loadbalancer.internal.choice;
 import static java.util.function.UnaryOperator.identity;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossip.spring.boot.GossipProperties.Loadbalancer;
 import io.gossip.spring.boot.discovery.GossipServiceInstance;
 import io.gossip.spring.boot.loadbalancer.internal.Attempts;
 import io.gossip.spring.boot.loadbalancer.internal.BalancedService;
 import io.gossip.spring.boot.loadbalancer.internal.Connectivity;
 import io.gossip.spring.boot.loadbalancer.internal.Failover;
 import io.gossip.spring.boot.loadbalancer.internal.FakeHosts;
-import io.gossip.spring.boot.loadbalancer.internal.Fallback;
 import io.gossip.spring.boot.loadbalancer.internal.Hints;
 import io.gossip.testing.RecordedLog;
 import java.net.URI;
@@ -117,7 +115,7 @@ class FailoverLoadBalancerTest {
                 int answered = caller.call(method);
 
                 assertThat(answered).as("%s, %d refuse", method, refusing).isNotEqualTo(FAILED);
-                if (refusing < RankingLoadBalancer.MOST_TESTS) {
+                if (refusing < Connectivity.MOST_TESTS) {
                     assertThat(answered).as("%s, %d refuse", method, refusing).isEqualTo(refusing + 1);
                 }
             }
@@ -170,7 +168,7 @@ class FailoverLoadBalancerTest {
         Caller caller = new Caller(states("REFUSING"), states("WELL"), true, true);
         try (RecordedLog log = new RecordedLog()) {
             for (boolean theFallback : List.of(true, false, true)) {
-                caller.failover.chose(theFallback);
+                caller.failover.called(theFallback);
                 caller.hosts.pass(Duration.ofMinutes(1));
             }
 
@@ -364,8 +362,7 @@ class FailoverLoadBalancerTest {
     private static final class Caller {
 
         final FakeHosts hosts = new FakeHosts();
-        final Failover failover =
-                new Failover("inventory", "inventory-west", new Loadbalancer(true, true, true), hosts::nanoTime);
+        final Failover failover;
         final List<ServiceInstance> own;
         List<ServiceInstance> offered;
 
@@ -393,13 +390,12 @@ class FailoverLoadBalancerTest {
             RankingLoadBalancer here = balancer(
                     hosts.service(connectivity, false, () -> own), chain.apply(supplier(() -> Flux.just(offered))));
             BalancedService there = hosts.service(connectivity, false, () -> far);
-            Fallback fallback = new Fallback(
-                    failover,
-                    there,
-                    chain.apply(supplier(() -> registryOfFallback.get().thenMany(Flux.just(far)))));
+            failover = new Failover("inventory", "inventory-west", there, hosts::nanoTime);
+            ServiceInstanceListSupplier ofFallback =
+                    chain.apply(supplier(() -> registryOfFallback.get().thenMany(Flux.just(far))));
             balancer = failsOver
                     ? new FailoverLoadBalancer(
-                            here, balancer(there, fallback.defaultSuppliers()), fallback, connectivity, hosts::nanoTime)
+                            here, balancer(there, ofFallback), failover, connectivity, hosts::nanoTime)
                     : here;
         }
 

@@ -11,13 +11,17 @@ import io.gossip.spring.boot.discovery.UnionDiscoveryClient;
 import io.gossip.spring.boot.loadbalancer.GossipServiceInstanceListSupplier;
 import io.gossip.spring.boot.loadbalancer.internal.Attempts;
 import io.gossip.spring.boot.loadbalancer.internal.FakeHosts;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.cloud.client.ServiceInstance;
+import org.springframework.cloud.loadbalancer.core.ServiceInstanceListSupplier;
 import org.springframework.cloud.loadbalancer.support.ServiceInstanceListSuppliers;
+import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Schedulers;
 
@@ -34,6 +38,28 @@ class RankingLoadBalancerTest {
         assertThat(balancer.rewind().choose("GET"))
                 .as("its client may use a proxy")
                 .isEqualTo(1);
+    }
+
+    @Test
+    void aKeyFollowsAListThatItsSupplierChangesInPlace() {
+        List<ServiceInstance> list = new ArrayList<>(List.of(instance(1), instance(2)));
+        Balancer changing = new Balancer(new ServiceInstanceListSupplier() {
+            @Override
+            public String getServiceId() {
+                return "inventory";
+            }
+
+            @Override
+            public Flux<List<ServiceInstance>> get() {
+                return Flux.just(list);
+            }
+        });
+        changing.headers.set(FakeHosts.KEY_HEADER, "42");
+        assertThat(changing.choose("GET")).isIn(1, 2);
+
+        list.replaceAll(old -> instance(old.getPort() + 2));
+
+        assertThat(changing.choose("GET")).isIn(3, 4);
     }
 
     @Test

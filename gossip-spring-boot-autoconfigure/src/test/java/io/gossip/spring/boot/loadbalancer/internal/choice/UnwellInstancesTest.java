@@ -64,8 +64,11 @@ class UnwellInstancesTest {
     @Test
     void avoidsUnhealthyInstancesUnlessMostAre() {
         assertThat(shares(plain(instance(1, UNHEALTHY), instance(2)), 30)).isEqualTo(Map.of(2, 30L));
-        assertThat(shares(plain(instance(1, UNHEALTHY), instance(2, UNHEALTHY), instance(3)), 30))
-                .isEqualTo(Map.of(1, 10L, 2, 10L, 3, 10L));
+
+        Balancer most = plain(instance(1), instance(2), instance(3));
+        shares(most, 600);
+        most.members = List.of(instance(1, UNHEALTHY), instance(2, UNHEALTHY), instance(3));
+        assertThat(shares(most, 30)).isEqualTo(Map.of(1, 10L, 2, 10L, 3, 10L));
     }
 
     @Test
@@ -139,7 +142,7 @@ class UnwellInstancesTest {
     void aTrialWaitsForAnIdempotentCall() {
         Balancer balancer = plain(instance(1), instance(2));
         failing = 2;
-        shares(balancer, 20);
+        shares(balancer, 60); // it rests for 20 turns
         balancer.hosts.pass(Duration.ofSeconds(2));
 
         assertThat(Stream.generate(() -> balancer.choose("POST")).limit(4)).containsOnly(1);

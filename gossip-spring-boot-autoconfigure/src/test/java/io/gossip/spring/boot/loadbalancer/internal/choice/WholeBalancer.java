@@ -1,14 +1,10 @@
 package io.gossip.spring.boot.loadbalancer.internal.choice;
 
-import io.gossip.spring.boot.GossipProperties.Loadbalancer;
 import io.gossip.spring.boot.loadbalancer.DefaultChain;
 import io.gossip.spring.boot.loadbalancer.internal.BalancedService;
 import io.gossip.spring.boot.loadbalancer.internal.Connectivity;
 import io.gossip.spring.boot.loadbalancer.internal.Failover;
-import io.gossip.spring.boot.loadbalancer.internal.Fallback;
 import io.gossip.spring.boot.loadbalancer.internal.Hints;
-import io.gossip.spring.boot.loadbalancer.internal.Zones;
-import io.gossip.spring.boot.loadbalancer.internal.sickness.Judge;
 import io.gossip.spring.boot.loadbalancer.simulation.Surroundings;
 import java.util.SplittableRandom;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -26,30 +22,18 @@ public final class WholeBalancer {
     public final ReactorServiceInstanceLoadBalancer balancer;
 
     public WholeBalancer(Surroundings world, Connectivity connectivity, SplittableRandom random) {
-        Loadbalancer settings = world.settings();
-        Function<String, BalancedService> services = name -> new BalancedService(
-                "inventory",
-                settings,
-                connectivity,
-                () -> world.members().apply(name),
-                new Judge<>(world.nanoTime(), random::nextDouble),
-                new Zones("inventory", settings, world::zone, world.fellows(), world.nanoTime()));
         Function<BalancedService, RankingLoadBalancer> balancers = any -> new RankingLoadBalancer(
                 any,
                 new AtomicInteger(random.nextInt(1000))::incrementAndGet,
                 () -> DefaultChain.of(any::listed, any, world.zone()),
                 new Hints(null),
                 connectivity);
-        String name = settings.fallbacks().get("inventory");
-        service = services.apply("inventory");
-        fallback = name == null ? null : services.apply(name);
-        balancer = name == null
+        service = world.services(random).http("inventory", connectivity, world::zone);
+        Failover failover = service.failover();
+        fallback = failover == null ? null : failover.fallback();
+        balancer = failover == null
                 ? balancers.apply(service)
                 : new FailoverLoadBalancer(
-                        balancers.apply(service),
-                        balancers.apply(fallback),
-                        new Fallback(new Failover("inventory", name, settings, world.nanoTime()), fallback, null),
-                        connectivity,
-                        world.nanoTime());
+                        balancers.apply(service), balancers.apply(fallback), failover, connectivity, world.nanoTime());
     }
 }

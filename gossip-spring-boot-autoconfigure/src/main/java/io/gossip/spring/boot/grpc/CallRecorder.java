@@ -1,0 +1,67 @@
+package io.gossip.spring.boot.grpc;
+
+import io.gossip.spring.boot.internal.Outcome;
+import io.gossip.spring.boot.loadbalancer.internal.BalancedService;
+import io.gossip.spring.boot.loadbalancer.internal.InstanceAddress;
+import io.grpc.Attributes;
+import io.grpc.ClientStreamTracer;
+import io.grpc.Metadata;
+import io.grpc.MethodDescriptor;
+import io.grpc.Status;
+import java.util.function.Consumer;
+import org.springframework.cloud.client.ServiceInstance;
+
+/** Records one attempt of a call. gRPC may discard a pick, so the attempt counts when its stream begins. */
+final class CallRecorder extends ClientStreamTracer.Factory {
+
+    private final BalancedService service;
+    private final ServiceInstance instance;
+    private final MethodDescriptor<?, ?> method;
+    private final boolean hasKey;
+    private final Consumer<Metadata> onCall;
+
+    CallRecorder(
+            BalancedService service,
+            ServiceInstance instance,
+            MethodDescriptor<?, ?> method,
+            boolean hasKey,
+            Consumer<Metadata> onCall) {
+        this.service = service;
+        this.instance = instance;
+        this.method = method;
+        this.hasKey = hasKey;
+        this.onCall = onCall;
+    }
+
+    @Override
+    public ClientStreamTracer newClientStreamTracer(ClientStreamTracer.StreamInfo stream, Metadata headers) {
+        if (GrpcOutcomes.isBuiltIn(method.getFullMethodName())) {
+            return new ClientStreamTracer() {};
+        }
+        onCall.accept(headers);
+        service.called(instance, hasKey);
+        // A key whose calls fail or are slow would do so at any instance, so it must not speak against its owner.
+        return hasKey || !service.settings().learnFromCalls() ? new ClientStreamTracer() {} : new Attempt();
+    }
+
+    private final class Attempt extends ClientStreamTracer {
+
+        @Override
+        public void streamCreated(Attributes transport, Metadata headers) {
+            service.judge().started(InstanceAddress.of(instance), this);
+        }
+
+        /** A stream of answers may last for hours, so it has succeeded once it has begun. A single answer can still break off. */
+        @Override
+        public void inboundMessage(int number) {
+            if (number == 0 && !method.getType().serverSendsOneMessage()) {
+                service.ended(this, Outcome.SUCCEEDED);
+            }
+        }
+
+        @Override
+        public void streamClosed(Status status) {
+            service.ended(this, GrpcOutcomes.of(status));
+        }
+    }
+}

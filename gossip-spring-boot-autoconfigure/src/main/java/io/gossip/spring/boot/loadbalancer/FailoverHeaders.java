@@ -1,0 +1,165 @@
+package io.gossip.spring.boot.loadbalancer;
+
+import io.gossip.spring.boot.GossipProperties;
+import io.gossip.spring.boot.loadbalancer.internal.Attempts;
+import io.gossip.spring.boot.loadbalancer.internal.Failover;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
+import org.springframework.cloud.client.ServiceInstance;
+import org.springframework.cloud.client.loadbalancer.CompletionContext;
+import org.springframework.cloud.client.loadbalancer.LoadBalancerLifecycle;
+import org.springframework.cloud.client.loadbalancer.LoadBalancerRequestTransformer;
+import org.springframework.cloud.client.loadbalancer.Request;
+import org.springframework.cloud.client.loadbalancer.RequestData;
+import org.springframework.cloud.client.loadbalancer.Response;
+import org.springframework.cloud.client.loadbalancer.reactive.LoadBalancerClientRequestTransformer;
+import org.springframework.cloud.gateway.filter.headers.HttpHeadersFilter;
+import org.springframework.cloud.gateway.server.mvc.filter.HttpHeadersFilter.RequestHttpHeadersFilter;
+import org.springframework.cloud.gateway.support.ServerWebExchangeUtils;
+import org.springframework.cloud.openfeign.loadbalancer.LoadBalancerFeignRequestTransformer;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.http.HttpHeaders;
+import org.springframework.http.client.support.HttpRequestWrapper;
+import org.springframework.web.reactive.function.client.ClientRequest;
+import org.springframework.web.servlet.function.RouterFunctions;
+import org.springframework.web.servlet.function.ServerRequest;
+
+/**
+ * Adds {@link Failover#HEADER} to each attempt that goes to a fallback, for every HTTP client and gateway. The header goes into a copy of
+ * the request, because the next attempt of the same call must still be able to fail over.
+ */
+@Configuration(proxyBeanMethods = false)
+final class FailoverHeaders {
+
+    private record Fallbacks(Collection<String> names) {
+
+        Fallbacks(GossipProperties properties) {
+            this(properties.loadbalancer().fallbacks().values());
+        }
+
+        boolean have(@Nullable Object chosen) {
+            return !names.isEmpty()
+                    && chosen instanceof ServiceInstance instance
+                    && names.stream().anyMatch(name -> name.equalsIgnoreCase(instance.getServiceId()));
+        }
+
+        static HttpHeaders marked(HttpHeaders headers) {
+            HttpHeaders copy = HttpHeaders.copyOf(headers);
+            copy.set(Failover.HEADER, "true");
+            return copy;
+        }
+    }
+
+    @Configuration(proxyBeanMethods = false)
+    @ConditionalOnClass(HttpRequestWrapper.class)
+    static class ForRestClients {
+
+        @Bean
+        LoadBalancerRequestTransformer gossipFailoverRequestTransformer(GossipProperties properties) {
+            Fallbacks fallbacks = new Fallbacks(properties);
+            return (request, instance) -> !fallbacks.have(instance)
+                    ? request
+                    : new HttpRequestWrapper(request) {
+                        private final HttpHeaders headers = Fallbacks.marked(request.getHeaders());
+
+                        @Override
+                        public HttpHeaders getHeaders() {
+                            return headers;
+                        }
+                    };
+        }
+    }
+
+    @Configuration(proxyBeanMethods = false)
+    @ConditionalOnClass(ClientRequest.class)
+    static class ForWebClients {
+
+        @Bean
+        LoadBalancerClientRequestTransformer gossipFailoverClientRequestTransformer(GossipProperties properties) {
+            Fallbacks fallbacks = new Fallbacks(properties);
+            return (request, instance) -> fallbacks.have(instance)
+                    ? ClientRequest.from(request)
+                            .header(Failover.HEADER, "true")
+                            .build()
+                    : request;
+        }
+    }
+
+    @Configuration(proxyBeanMethods = false)
+    @ConditionalOnClass({feign.Request.class, LoadBalancerFeignRequestTransformer.class})
+    static class ForFeignClients {
+
+        @Bean
+        LoadBalancerFeignRequestTransformer gossipFailoverFeignTransformer(GossipProperties properties) {
+            Fallbacks fallbacks = new Fallbacks(properties);
+            return (request, instance) -> fallbacks.have(instance) ? marked(request) : request;
+        }
+
+        private static feign.Request marked(feign.Request request) {
+            Map<String, Collection<String>> headers = new LinkedHashMap<>(request.headers());
+            headers.put(Failover.HEADER, List.of("true"));
+            return feign.Request.create(
+                    request.httpMethod(),
+                    request.url(),
+                    headers,
+                    request.body(),
+                    request.charset(),
+                    request.requestTemplate());
+        }
+    }
+
+    @Configuration(proxyBeanMethods = false)
+    @ConditionalOnClass(HttpHeadersFilter.class)
+    static class ForWebFluxGateway {
+
+        @Bean
+        HttpHeadersFilter gossipFailoverHeadersFilter(GossipProperties properties) {
+            Fallbacks fallbacks = new Fallbacks(properties);
+            return (headers, exchange) ->
+                    exchange.getAttribute(ServerWebExchangeUtils.GATEWAY_LOADBALANCER_RESPONSE_ATTR)
+                                            instanceof Response<?> chosen
+                                    && fallbacks.have(chosen.getServer())
+                            ? Fallbacks.marked(headers)
+                            : headers;
+        }
+    }
+
+    /** This gateway does not tell its filters the instance, but shows its attributes to Spring Cloud's callbacks. */
+    @Configuration(proxyBeanMethods = false)
+    @ConditionalOnClass(RequestHttpHeadersFilter.class)
+    static class ForWebMvcGateway
+            implements RequestHttpHeadersFilter, LoadBalancerLifecycle<Object, Object, ServiceInstance> {
+
+        private static final String FAILS_OVER = FailoverHeaders.class.getName();
+
+        private final Fallbacks fallbacks;
+
+        ForWebMvcGateway(GossipProperties properties) {
+            fallbacks = new Fallbacks(properties);
+        }
+
+        @Override
+        public void onStart(Request<Object> request) {}
+
+        @Override
+        public void onStartRequest(Request<Object> request, Response<ServiceInstance> chosen) {
+            RequestData call = Attempts.dataOf(request);
+            if (call != null && call.getAttributes().containsKey(RouterFunctions.REQUEST_ATTRIBUTE)) {
+                call.getAttributes().put(FAILS_OVER, fallbacks.have(chosen.getServer()));
+            }
+        }
+
+        @Override
+        public void onComplete(CompletionContext<Object, ServiceInstance, Object> call) {}
+
+        @Override
+        public HttpHeaders apply(HttpHeaders headers, ServerRequest request) {
+            return Boolean.TRUE.equals(request.attributes().get(FAILS_OVER)) ? Fallbacks.marked(headers) : headers;
+        }
+    }
+}

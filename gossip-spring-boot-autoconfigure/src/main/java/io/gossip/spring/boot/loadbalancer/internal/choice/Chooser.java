@@ -1,0 +1,165 @@
+package io.gossip.spring.boot.loadbalancer.internal.choice;
+
+import static java.util.function.Predicate.not;
+
+import io.gossip.discovery.internal.Rendezvous;
+import io.gossip.spring.boot.internal.SelfReport;
+import io.gossip.spring.boot.loadbalancer.internal.BalancedService;
+import io.gossip.spring.boot.loadbalancer.internal.Hints;
+import io.gossip.spring.boot.loadbalancer.internal.InstanceAddress;
+import io.gossip.spring.boot.loadbalancer.internal.Keys;
+import io.gossip.spring.boot.loadbalancer.internal.ListCache;
+import io.gossip.spring.boot.loadbalancer.internal.Rank;
+import io.gossip.spring.boot.loadbalancer.internal.Ranking;
+import io.gossip.spring.boot.loadbalancer.internal.ZoneShares;
+import io.gossip.spring.boot.loadbalancer.internal.sickness.Trouble;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
+import java.util.function.IntSupplier;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.springframework.cloud.client.ServiceInstance;
+import org.springframework.util.function.SingletonSupplier;
+
+/**
+ * Decides which instance gets an attempt of a call, by HTTP or gRPC. It knows neither protocol, never waits, and takes no lock.
+ *
+ * <ol>
+ *   <li>The call goes to the service or to its fallback, whichever has the better {@link #rank}.
+ *   <li>A call with a key goes to the {@linkplain Keys owner} of the key. It takes no turn and is not moved, because each caller has
+ *       its own opinion of which instances are sick.
+ *   <li>Other calls take {@link Turns}. If the load of zones is bounded, the zones take {@linkplain ZoneTurns turns} first. An
+ *       instance passes if the call's {@link Ranking} overrules it.
+ *   <li>If the judge objects to the instance whose turn it is, the call is {@linkplain Moves moved}.
+ * </ol>
+ */
+public final class Chooser {
+
+    /**
+     * An attempt of a call.
+     *
+     * @param ranking knows which instances it cannot reach, and which it has been sent to
+     * @param key null if it has none
+     * @param idempotent whether its caller could repeat it, which makes it the better trial of a failing instance
+     * @param hasSession whether it belongs to a session at the one instance that is offered
+     */
+    public record Call(Ranking ranking, @Nullable String key, boolean idempotent, boolean hasSession) {}
+
+    /** @param leaving null unless the call should leave the offered instances; chooses again, given the usable ones beyond them */
+    public record Choice(ServiceInstance instance, @Nullable Function<List<ServiceInstance>, ServiceInstance> leaving) {
+
+        /** The instance that gets the call, if these are the usable ones that were not offered. */
+        public ServiceInstance given(List<ServiceInstance> beyond) {
+            return leaving == null ? instance : leaving.apply(beyond);
+        }
+    }
+
+    /** Spring Cloud's round robin begins at a random turn below this one, so that callers do not all begin with the same instance. */
+    private static final int FIRST_TURNS = 1000;
+
+    private final BalancedService service;
+    private final Turns turns;
+    private final Moves moves;
+    private final Supplier<ZoneTurns> zoneTurns;
+    private final ListCache<Rendezvous<ServiceInstance>> owners;
+
+    /**
+     * @param counter returns the number of the next turn
+     * @param weights whether the weights of instances count
+     */
+    public Chooser(BalancedService service, IntSupplier counter, boolean weights) {
+        Function<IntSupplier, Turns> newTurns = any -> new Turns(any, service.judge()::order, weights);
+        this.service = service;
+        this.turns = newTurns.apply(counter);
+        this.moves = new Moves(service, newTurns.apply(new AtomicInteger()::getAndIncrement));
+        this.zoneTurns = SingletonSupplier.of(() -> new ZoneTurns(
+                service.zones(),
+                () -> newTurns.apply(new AtomicInteger(counter.getAsInt())::getAndIncrement),
+                counter.getAsInt()));
+        this.owners = new ListCache<>(offered -> Keys.owners(offered, service.listed()));
+    }
+
+    /** A new counter of turns. */
+    public static IntSupplier roundRobin() {
+        return new AtomicInteger(ThreadLocalRandom.current().nextInt(FIRST_TURNS))::incrementAndGet;
+    }
+
+    /** @param unreachable matches the instances that a call cannot go to */
+    public Rank rank(List<ServiceInstance> instances, Predicate<ServiceInstance> unreachable) {
+        Rank best = instances.isEmpty() ? Rank.MISSING : Rank.UNREACHABLE;
+        for (int i = 0; i < instances.size() && best != Rank.USABLE; i++) {
+            if (!unreachable.test(instances.get(i))) {
+                best = service.isDoubtful(instances.get(i)) ? Rank.DOUBTFUL : Rank.USABLE;
+            }
+        }
+        return best;
+    }
+
+    /**
+     * Chooses among instances, of which there is at least one.
+     *
+     * @param offered must be another object whenever it has changed
+     * @return null if none of them is good for the call
+     */
+    public @Nullable Choice choose(List<ServiceInstance> offered, Call call) {
+        Ranking ranking = call.ranking;
+        if (call.key != null && !call.hasSession) {
+            ServiceInstance owner = owners.in(service.listed(), offered).owner(call.key, not(ranking::rulesOut));
+            return owner == null ? null : new Choice(owner, null);
+        }
+        Predicate<ServiceInstance> usable =
+                any -> !ranking.overrules(any, offered) && (call.hasSession || !service.isDrained(any));
+        ZoneShares shares = service.zones().isBounded() ? zoneTurns.get().sharesAmong(offered) : null;
+        ServiceInstance turn =
+                shares == null ? turns.next(offered, usable) : zoneTurns.get().next(shares, usable);
+        if (turn == null) {
+            return null;
+        }
+        InstanceAddress address = InstanceAddress.of(turn);
+        if (ranking.isForFirstAttempt() && !call.hasSession) {
+            service.judge().offered(address, pool(turn, offered), shares != null && shares.isRemote(turn));
+        }
+        // The errors of a session's instance may be those of other users.
+        Trouble trouble = call.hasSession && !SelfReport.isUnhealthy(turn)
+                ? null
+                : service.judge().objection(address, call.idempotent);
+        if (trouble == null) {
+            moves.stays();
+            return new Choice(turn, null);
+        }
+        return move(turn, trouble, offered.stream().filter(usable).toList(), shares);
+    }
+
+    private Choice move(
+            ServiceInstance turn, Trouble trouble, List<ServiceInstance> usable, @Nullable ZoneShares shares) {
+        if (shares != null && shares.zones().size() > 1) {
+            // The zone may be at its bound already. Equal parts for all instances raise each by as much as the average.
+            List<ServiceInstance> near =
+                    usable.stream().filter(not(shares::isRemote)).toList();
+            List<ServiceInstance> far = usable.stream().filter(shares::isRemote).toList();
+            return new Choice(moves.from(turn, trouble, near, far), null);
+        }
+        return moves.leave(usable)
+                ? new Choice(turn, far -> moves.from(turn, trouble, usable, far))
+                : new Choice(moves.from(turn, trouble, usable, List.of()), null);
+    }
+
+    /** Chooses among the instances that are left for a call, of which there is at least one, however bad they are. */
+    public ServiceInstance oneOf(List<ServiceInstance> left, @Nullable String key) {
+        return key == null
+                ? moves.next(left)
+                : Objects.requireNonNull(Keys.owners(left, service.listed()).owner(key));
+    }
+
+    /** Instances that a hint or a filter selects may get other kinds of calls than the rest. */
+    private static int pool(ServiceInstance turn, List<ServiceInstance> offered) {
+        return 31
+                        * (31 * Hints.of(turn).hashCode()
+                                + InstanceAddress.of(offered.get(0)).hashCode())
+                + offered.size();
+    }
+}
