@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -26,7 +27,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** Content that has no room in the tags, on real sockets. */
 class AttachmentsIT {
 
-    private static final Duration SOON = Duration.ofSeconds(20);
+    private static final Duration SOON = Duration.ofSeconds(90);
     private static final Authority AUTHORITY = new Authority("cluster");
     private static final String LARGE = "x".repeat(16_000);
 
@@ -111,26 +112,36 @@ class AttachmentsIT {
     @Test
     @Tag("slow")
     void membersWithCertificatesFollowAListThatKeepsChanging() {
-        GossipNode agent = nodes.start(node("billing", Protection.VERIFIED).profile(Profile.LAN));
+        GossipNode agent = nodes.start(node("billing", Protection.VERIFIED));
         List<GossipNode> members = new ArrayList<>();
         for (int i = 0; i < 6; i++) { // more than ask the agent itself
-            GossipBuilder member = node("m" + i, Protection.VERIFIED).profile(Profile.LAN);
+            GossipBuilder member = node("m" + i, Protection.VERIFIED);
             members.add(nodes.start(member.seeds(address(agent))));
             members.get(i).firstJoin(SOON).join();
         }
         ProxiedInstances offers = new ProxiedInstances(agent.serf());
         Random random = new Random(1);
+        AtomicInteger changes = new AtomicInteger();
         List<ProxiedInstance> all = new ArrayList<>();
 
         await().atMost(SOON).pollInterval(Duration.ofMillis(100)).until(() -> {
-            int bits = all.size() % 3 == 0 ? 15_000 : 50; // every third change has no room in a packet
+            int number = changes.getAndIncrement();
+            int bits = number % 3 == 0 ? 15_000 : 50; // every third change has no room in a packet
             Map<String, String> metadata = Map.of("text", new BigInteger(bits, random).toString(32));
-            all.add(new ProxiedInstance("billing", "i" + all.size(), "h", "", 80, false, "UP", 1, metadata, Map.of()));
+            all.add(new ProxiedInstance("billing", "i" + number, "h", "", 80, false, "UP", 1, metadata, Map.of()));
+            if (all.size() > 20) {
+                all.remove(0); // or a slow machine would get more and more work
+            }
             offers.offer(all);
             return members.stream().allMatch(member -> listed(member) >= 12);
         });
 
-        await().atMost(SOON).until(() -> members.stream().allMatch(member -> listed(member) == all.size()));
+        await().atMost(SOON)
+                .untilAsserted(() -> assertThat(members)
+                        .allSatisfy(member -> assertThat(member.catalog().instances("billing"))
+                                .extracting(ServiceInstance::instanceId)
+                                .containsExactlyInAnyOrderElementsOf(
+                                        all.stream().map(ProxiedInstance::id).toList())));
     }
 
     private static int listed(GossipNode member) {
@@ -149,8 +160,12 @@ class AttachmentsIT {
         return new ProxiedInstance(service, "one", "host", "", 80, false, ProxiedInstance.UP, 1, Map.of(), Map.of());
     }
 
+    /** On a busy machine, the first handshakes of a JVM can outlast the usual timeout of a stream. */
     private static GossipBuilder node(String name, Protection protection) {
-        GossipBuilder builder = Gossip.builder().name(name).bind("127.0.0.1", 0).profile(Profile.LOCAL);
+        GossipBuilder builder = Gossip.builder()
+                .name(name)
+                .bind("127.0.0.1", 0)
+                .memberlist(settings -> settings.streamTimeout(Duration.ofSeconds(30)));
         return switch (protection) {
             case NONE -> builder;
             case KEY -> builder.encryptionKey("AAECAwQFBgcICQoLDA0ODw==");

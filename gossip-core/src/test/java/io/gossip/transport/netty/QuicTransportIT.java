@@ -45,6 +45,10 @@ class QuicTransportIT {
     private static final Authority OTHER = new Authority("other");
     private static final Certificates MEMBER = AUTHORITY.issue("member").certificates();
 
+    /** With the default limits, a busy machine may not finish a large stream. */
+    private static final NettyTransportConfig PATIENT =
+            NettyTransportConfig.defaults().withDeadlines(Duration.ofMinutes(2), Duration.ofMinutes(2));
+
     /** Starts like a user message. */
     private static final String MESSAGE = "\ba packet that is easy to recognise";
 
@@ -52,8 +56,8 @@ class QuicTransportIT {
     private final List<TestNode> nodes = new ArrayList<>();
     private final AtomicReference<Certificates> ofClient = new AtomicReference<>(MEMBER);
     private final AtomicReference<Certificates> ofServer = new AtomicReference<>(MEMBER);
-    private final TestNode client = start(0, ofClient::get, NettyTransportConfig.defaults());
-    private TestNode server = start(Loopback.freePort(), ofServer::get, NettyTransportConfig.defaults());
+    private final TestNode client = start(0, ofClient::get, PATIENT);
+    private TestNode server = start(Loopback.freePort(), ofServer::get, PATIENT);
     private final UdpRelay relay;
 
     QuicTransportIT() throws IOException {
@@ -63,7 +67,8 @@ class QuicTransportIT {
     @AfterEach
     void closeAll() throws InterruptedException {
         for (TestNode node : nodes) {
-            assertThat(node.close().await(20, TimeUnit.SECONDS)).isTrue();
+            assertThat(node.close().await(TestNode.TIMEOUT_SECONDS, TimeUnit.SECONDS))
+                    .isTrue();
             assertThat(node.loop.failure()).isEmpty();
         }
         relay.close();
@@ -123,9 +128,10 @@ class QuicTransportIT {
         transfer(server.address(), 20 * 1024 * 1024);
     }
 
-    /** Both nodes share a thread, so the receiver finds many packets whenever it reads. */
+    /** The nodes' thread keeps pausing, so the receiver finds many packets whenever it reads, however the relay is scheduled. */
     @Test
     void packetsThatArriveTogetherShareAnAcknowledgement() throws Exception {
+        server.loop.execute(this::keepPausing);
         transfer(2_000_000);
         assertThat(relay.seen().stream().filter(packet -> packet.length < 100).count())
                 .isLessThan(relay.seen().size() / 4);
@@ -252,7 +258,7 @@ class QuicTransportIT {
 
     @Test
     void streamsAboveTheLimitAreRefused() throws Exception {
-        TestNode small = start(0, () -> MEMBER, NettyTransportConfig.defaults().withInboundConnections(1, 5));
+        TestNode small = start(0, () -> MEMBER, PATIENT.withInboundConnections(1, 5));
         client.connectOverQuic(small.address(), new Stream()).awaitOpened();
         Stream second = client.connectOverQuic(small.address(), new Stream());
         await().until(() -> !small.refused.isEmpty());
@@ -322,7 +328,8 @@ class QuicTransportIT {
         TestNode plain = new TestNode(loops.next()).start();
         nodes.add(plain);
         client.connectOverQuic(plain.address(), new Stream());
-        assertThat(plain.insecure.poll(20, TimeUnit.SECONDS)).contains("QUIC is off on this node");
+        assertThat(plain.insecure.poll(TestNode.TIMEOUT_SECONDS, TimeUnit.SECONDS))
+                .contains("QUIC is off on this node");
         assertThat(plain.packets).isEmpty();
     }
 
@@ -367,18 +374,25 @@ class QuicTransportIT {
         }
     }
 
+    private void keepPausing() {
+        LockSupport.parkNanos(Duration.ofMillis(2).toNanos());
+        server.loop.schedule(1, this::keepPausing);
+    }
+
     private void assertRejected(String atClient, String atServer) throws InterruptedException {
         Stream stream = connect().awaitClosed();
         assertThat(stream.connection).isNull();
         assertThat(stream.cause).isInstanceOf(SSLException.class).hasMessageContaining(atClient);
-        assertThat(server.insecure.poll(20, TimeUnit.SECONDS)).contains(atServer);
+        assertThat(server.insecure.poll(TestNode.TIMEOUT_SECONDS, TimeUnit.SECONDS))
+                .contains(atServer);
     }
 
     /** The client learns nothing of it. */
     private void killAndRestartServer() throws InterruptedException {
         relay.filter(packet -> List.of());
-        assertThat(server.close().await(20, TimeUnit.SECONDS)).isTrue();
-        server = start(server.address().getPort(), ofServer::get, NettyTransportConfig.defaults());
+        assertThat(server.close().await(TestNode.TIMEOUT_SECONDS, TimeUnit.SECONDS))
+                .isTrue();
+        server = start(server.address().getPort(), ofServer::get, PATIENT);
         server.peersReadQuic = false;
         relay.seen().clear();
         server.send(relay.address(), text(MESSAGE)); // arrives behind the last packets of the old process

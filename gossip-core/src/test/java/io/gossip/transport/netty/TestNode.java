@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 /** A transport on loopback, and everything that it told. */
 final class TestNode implements Transport.Handler {
 
-    static final long TIMEOUT_SECONDS = 20;
+    static final long TIMEOUT_SECONDS = 50;
 
     /**
      * A packet.
