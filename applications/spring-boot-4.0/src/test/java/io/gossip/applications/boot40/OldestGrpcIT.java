@@ -49,7 +49,7 @@ class OldestGrpcIT {
     }
 
     @ParameterizedTest
-    @CsvSource({"billing, true", "gossip:///billing, true", "first, false"})
+    @CsvSource({"billing, true", "gossip:///billing, true", "unlisted, true", "first, false"})
     void keysGoToTheirOwnersUnlessTheChannelNamesAnotherPolicy(String target, boolean routed) throws IOException {
         Map<String, String> tags = new HashMap<>();
         for (int i = 0; i < 3; i++) {
@@ -62,6 +62,7 @@ class OldestGrpcIT {
                         "--gossip.bind-port=0",
                         "--gossip.seeds=",
                         "--gossip.loadbalancer.key-headers.billing=customer",
+                        "--spring.grpc.client.default-channel.address=gossip:///billing",
                         "--spring.grpc.client.channels.billing.address=gossip:///billing",
                         "--spring.grpc.client.channels.first.address=gossip:///billing",
                         "--spring.grpc.client.channels.first.default-load-balancing-policy=pick_first")) {

@@ -45,6 +45,9 @@ final class ChannelCustomizer<T extends ManagedChannelBuilder<T>> implements Grp
         String named = resolved.contains(":") || target.equals("default")
                 ? defaults
                 : (VERSION_1_0 ? "channels." : "channel.") + target + ".";
+        if (VERSION_1_0 && setting(named + "address", "").isEmpty()) {
+            named = defaults; // there, a name without an entry gets the default channel's address too
+        }
         String address = resolved.contains(":") ? resolved : setting(named + (VERSION_1_0 ? "address" : "target"), "");
         String policy = setting(
                 named + (VERSION_1_0 ? "default-load-balancing-policy" : "default.load-balancing-policy"), ROUND_ROBIN);

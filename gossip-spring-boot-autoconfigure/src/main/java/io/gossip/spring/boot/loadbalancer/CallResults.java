@@ -88,10 +88,8 @@ final class CallResults implements LoadBalancerLifecycle<Object, Object, Service
             outcome = outcomeOf(call.getThrowable(), failure);
         }
         Attempts attempts = Attempts.of(request);
-        if (outcome != Outcome.SUCCEEDED
-                || attempts == null
-                || isStream(call.getClientResponse())
-                || !attempts.awaitBody(request)) {
+        boolean hasBody = outcome == Outcome.SUCCEEDED && !isStream(call.getClientResponse());
+        if (attempts == null || !attempts.awaitBody(request, hasBody)) {
             serviceOf(instance).ended(request, outcome);
         }
     }

@@ -8,6 +8,7 @@ import io.gossip.spring.boot.internal.Outcome;
 import io.gossip.spring.boot.internal.SelfReport;
 import io.gossip.spring.boot.loadbalancer.internal.Attempts;
 import io.gossip.spring.boot.loadbalancer.internal.BalancedService;
+import io.gossip.spring.boot.loadbalancer.internal.BalancedServices;
 import io.gossip.spring.boot.loadbalancer.internal.Connectivity;
 import io.gossip.spring.boot.loadbalancer.internal.FakeHosts;
 import io.gossip.spring.boot.loadbalancer.internal.InstanceAddress;
@@ -212,6 +213,23 @@ class CallResultsTest {
         }
 
         assertThat(service.isSick(member)).isTrue();
+    }
+
+    /** A gateway forwards a failed call to the route of another service, with the same attempts. */
+    @Test
+    void theBodyOfAnotherServiceIsWatchedAfterAFailedAttempt() {
+        BalancedService other = new BalancedServices(
+                        service.settings(), name -> members, Map::of, hosts::nanoTime, () -> 0)
+                .http("other", connectivity, () -> null);
+        Attempts attempts = new Attempts("GET");
+        Request<Object> failed = request();
+        attempts.begin(service, failed);
+        attempts.awaitBody(failed, false);
+
+        Request<Object> forwarded = request();
+        attempts.begin(other, forwarded);
+
+        assertThat(attempts.awaitBody(forwarded, true)).isTrue();
     }
 
     private void call(ServiceInstance instance, Object ending) {

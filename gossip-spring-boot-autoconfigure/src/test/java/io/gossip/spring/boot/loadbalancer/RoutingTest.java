@@ -367,6 +367,25 @@ class RoutingTest {
     }
 
     @Test
+    void otherSpellingsOfANameWithAFallbackGetNoMeters() {
+        with("gossip.loadbalancer.fallbacks.order-service=shop", () -> {
+            offer("a");
+            MeterRegistry meters = new SimpleMeterRegistry();
+            context.getBean("gossipLoadBalancerMeters", MeterBinder.class).bindTo(meters);
+            for (String name : List.of(SERVICE, "or-der-service", "Order.Service")) {
+                Mono.from(context.getBean(LoadBalancerClientFactory.class)
+                                .getInstance(name)
+                                .choose())
+                        .block();
+            }
+
+            assertThat(meters.getMeters())
+                    .extracting(meter -> meter.getId().getTag("target"))
+                    .containsOnly(SERVICE, SERVICE + " (fallback)");
+        });
+    }
+
+    @Test
     void thePreferenceForTheSameInstanceOutlastsAWarmUpButNotAFailedHealthCheck() {
         with("spring.cloud.loadbalancer.configurations=same-instance-preference", () -> {
             offer("", Map.of("gossip-warmth", "10"), Map.of("gossip-warmth", "10"));

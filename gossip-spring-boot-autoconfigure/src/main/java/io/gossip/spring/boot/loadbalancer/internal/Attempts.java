@@ -164,15 +164,19 @@ public final class Attempts {
         }
     }
 
-    /** Notes the headers of a successful answer, and returns whether {@link #end} will report its call. */
+    /**
+     * Notes that Spring Cloud has completed an attempt, and returns whether {@link #end} will report it.
+     *
+     * @param hasBody whether the attempt has succeeded so far, but its answer can still break off
+     */
     @SuppressWarnings("ReferenceEquality") // equal requests are different calls
-    public boolean awaitBody(Request<?> request) {
+    public boolean awaitBody(Request<?> request, boolean hasBody) {
         Open attempt = open;
         if (attempt == null || attempt.request != request) {
             return false;
         }
-        open = new Open(attempt.service, request, true);
-        return true;
+        open = hasBody ? new Open(attempt.service, request, true) : null;
+        return hasBody;
     }
 
     /** Reports that the client no longer waits for the answer. Operators also cancel once they have it, and then read its body. */

@@ -84,9 +84,6 @@ public final class BalancedService {
         this.ranking = alive.withUnwell(instance -> isDrained(instance) || isSick(instance));
         this.state = new AtomicReference<>(
                 new Knowledge(List.of(), judge.ruling(), 0, 0, new AvoidanceLog(name.toString(), Map.of(), Set.of())));
-        if (failover != null || name.fallback()) {
-            exists.complete(true);
-        }
     }
 
     public ServiceName name() {
@@ -106,16 +103,20 @@ public final class BalancedService {
         return ineffective;
     }
 
-    /** Runs a task once the name is known to be that of a service: it has had an instance, or has a fallback. */
+    /** Notes that the name is that of a service, and not just any text from a request. */
+    void noteThatItExists() {
+        if (!exists.isDone()) {
+            exists.complete(true);
+        }
+    }
+
     void whenItExists(Runnable task) {
         var unused = exists.thenRun(task);
     }
 
     /** Notes that a call goes to an instance. */
     public void called(ServiceInstance instance, boolean hasKey) {
-        if (!exists.isDone()) {
-            exists.complete(true);
-        }
+        noteThatItExists();
         zones.called(instance);
         ineffective.called(hasKey);
     }
@@ -180,7 +181,7 @@ public final class BalancedService {
         List<ServiceInstance> listed = members.get();
         if (known.members != listed) {
             if (!listed.isEmpty()) {
-                exists.complete(true);
+                noteThatItExists();
             }
             judge.list(() -> members.get().stream()
                     .collect(Collectors.toMap(InstanceAddress::of, SelfReport::of, (first, other) -> first)));

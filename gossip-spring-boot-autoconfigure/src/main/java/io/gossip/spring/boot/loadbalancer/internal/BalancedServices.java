@@ -81,6 +81,15 @@ public final class BalancedServices implements AvoidedInstances, OverloadedZones
                 new Judge<>(nanoTime, random),
                 new Zones(name.toString(), settings, ownZone, fellows, nanoTime),
                 failover);
+        // It may never have an instance of its own. But a request can spell the name in many ways, so the first one
+        // counts.
+        if (failover != null
+                && services.keySet().stream()
+                        .noneMatch(any -> !any.fallback()
+                                && any.grpc() == name.grpc()
+                                && ServiceSettings.areAlike(any.called(), listedAs))) {
+            created.noteThatItExists();
+        }
         services.put(name, created);
         listeners.forEach(listener -> listener.accept(created));
         return created;

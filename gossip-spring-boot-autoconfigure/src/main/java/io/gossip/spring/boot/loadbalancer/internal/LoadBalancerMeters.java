@@ -19,7 +19,11 @@ final class LoadBalancerMeters implements MeterBinder {
 
     @Override
     public void bindTo(MeterRegistry registry) {
-        services.forEach(service -> service.whenItExists(() -> register(service, registry)));
+        services.forEach(service -> {
+            if (!service.name().fallback()) {
+                service.whenItExists(() -> register(service, registry));
+            }
+        });
     }
 
     private static void register(BalancedService service, MeterRegistry registry) {
@@ -40,6 +44,7 @@ final class LoadBalancerMeters implements MeterBinder {
                 .register(registry);
         Failover failover = service.failover();
         if (failover != null) {
+            register(failover.fallback(), registry);
             FunctionCounter.builder("gossip.loadbalancer.fallback", failover, Failover::calls)
                     .description("Calls that were sent to the fallback of a service")
                     .tags("target", target, "fallback", failover.fallbackName())
