@@ -136,16 +136,14 @@ record Agent(String name, Path jar, Path directory) {
 
     private Running region(String role, String label, String seeds, Path keystore, String properties)
             throws IOException {
-        Files.writeString(
-                folder(role).resolve("gossip-agent.properties"),
-                properties + """
+        String store = role.equals("exporter") ? "keystore" : "truststore";
+        String common = """
                 server.port=0
                 gossip.node-name=%1$s-%2$s
-                spring.ssl.bundle.jks.regions.keystore.location=file:%3$s
-                spring.ssl.bundle.jks.regions.keystore.password=%4$s
-                spring.ssl.bundle.jks.regions.truststore.location=file:%3$s
-                spring.ssl.bundle.jks.regions.truststore.password=%4$s
-                """.formatted(name, role, keystore, MixedRegions.PASSWORD));
+                spring.ssl.bundle.jks.regions.%3$s.location=file:%4$s
+                spring.ssl.bundle.jks.regions.%3$s.password=%5$s
+                """.formatted(name, role, store, keystore, MixedRegions.PASSWORD);
+        Files.writeString(folder(role).resolve("gossip-agent.properties"), properties + common);
         return start(role, withKey(java(seeds, label)));
     }
 
