@@ -47,11 +47,6 @@ public final class ConnectionTests {
         this.loopbackOnly = loopbackOnly;
     }
 
-    /** Whether a test of this address opens a connection. If not, its result is {@link Result#UNKNOWN}. */
-    public boolean mayTest(InstanceAddress address) {
-        return !loopbackOnly || Loopback.is(address.host());
-    }
-
     /**
      * Begins a test, or joins the one that is running for this address.
      *
@@ -59,7 +54,7 @@ public final class ConnectionTests {
      * @return completes normally within half a second; shared, so it must not be cancelled
      */
     public CompletableFuture<Result> test(InstanceAddress address) {
-        if (!mayTest(address)) {
+        if (loopbackOnly && !Loopback.is(address.host())) {
             return CompletableFuture.completedFuture(Result.UNKNOWN);
         }
         CompletableFuture<Result> test = new CompletableFuture<>();

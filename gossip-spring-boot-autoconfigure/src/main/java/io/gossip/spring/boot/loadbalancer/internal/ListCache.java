@@ -2,6 +2,7 @@ package io.gossip.spring.boot.loadbalancer.internal;
 
 import java.util.List;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.cloud.client.ServiceInstance;
 
@@ -20,17 +21,12 @@ public final class ListCache<T> {
             List<ServiceInstance> instances,
             long version,
             @Nullable Object context,
-            T result,
-            @Nullable Entry<T> older) {
-
-        Entry<T> newest(int count) {
-            return new Entry<>(
-                    instances, version, context, result, older == null || count == 1 ? null : older.newest(count - 1));
-        }
-    }
+            T result) {}
 
     private final Function<List<ServiceInstance>, T> function;
-    private volatile @Nullable Entry<T> newest;
+
+    /** The newest first. */
+    private volatile List<Entry<T>> entries = List.of();
 
     public ListCache(Function<List<ServiceInstance>, T> function) {
         this.function = function;
@@ -52,14 +48,16 @@ public final class ListCache<T> {
 
     @SuppressWarnings("ReferenceEquality")
     private T of(List<ServiceInstance> instances, long version, @Nullable Object context) {
-        Entry<T> known = newest;
-        for (Entry<T> entry = known; entry != null; entry = entry.older) {
+        List<Entry<T>> known = entries;
+        for (int i = 0; i < known.size(); i++) {
+            Entry<T> entry = known.get(i);
             if (entry.instances == instances && entry.version == version && entry.context == context) {
                 return entry.result;
             }
         }
         T result = function.apply(instances);
-        newest = new Entry<>(instances, version, context, result, known).newest(SIZE);
+        Entry<T> added = new Entry<>(instances, version, context, result);
+        entries = Stream.concat(Stream.of(added), known.stream()).limit(SIZE).toList();
         return result;
     }
 }

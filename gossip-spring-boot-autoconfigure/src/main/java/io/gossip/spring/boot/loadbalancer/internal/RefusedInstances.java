@@ -1,8 +1,10 @@
 package io.gossip.spring.boot.loadbalancer.internal;
 
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import org.springframework.cloud.client.ServiceInstance;
@@ -11,8 +13,8 @@ import org.springframework.cloud.client.ServiceInstance;
  * The instances that have refused a connection from this application. Each is avoided for a while, and twice as long
  * after each further refusal, until it answers.
  *
- * <p>Every choice of an instance reads this list, but only refusals change it. So it is a short immutable list that is
- * replaced as a whole: reading needs no lock and allocates nothing.
+ * <p>Every choice of an instance reads this, but only refusals change it. So it is a small immutable map that is replaced as a whole, and
+ * reading needs no lock.
  */
 final class RefusedInstances {
 
@@ -24,79 +26,62 @@ final class RefusedInstances {
     /** Maximum number of entries; the one with the oldest refusal is dropped first. */
     static final int MOST = 100;
 
-    private record Refused(InstanceAddress address, long nanos, long untilNanos) {
-
-        boolean is(ServiceInstance instance) {
-            return address.equals(InstanceAddress.of(instance));
-        }
-    }
+    private record Refused(long nanos, long untilNanos) {}
 
     private final LongSupplier nanoTime;
-    private volatile List<Refused> all = List.of();
-    private volatile long changes;
+
+    /** In the order of the refusals. */
+    private volatile Map<InstanceAddress, Refused> all = Map.of();
+
+    private final AtomicLong changes = new AtomicLong();
 
     RefusedInstances(LongSupplier nanoTime) {
         this.nanoTime = nanoTime;
     }
 
     boolean isAvoided(ServiceInstance instance) {
-        Refused known = find(instance);
-        return known != null && isAvoided(known);
+        return !all.isEmpty() && isAvoided(all.get(InstanceAddress.of(instance)));
     }
 
     /** Grows with every change, and whenever the time of an entry is over. */
     long version() {
-        long version = changes * (MOST + 1);
-        List<Refused> now = all;
-        for (int i = 0; i < now.size(); i++) {
-            version += isAvoided(now.get(i)) ? 0 : 1;
+        long version = changes.get() * (MOST + 1);
+        for (Refused known : all.values()) {
+            version += isAvoided(known) ? 0 : 1;
         }
         return version;
     }
 
     /** Ignores refusals while the instance is avoided already: they belong to calls that began earlier. */
-    synchronized void add(ServiceInstance instance) {
-        Refused before = find(instance);
-        if (before != null && isAvoided(before)) {
-            return;
-        }
-        long nanos = before == null ? SHORTEST.toNanos() : Math.min(2 * before.nanos, LONGEST.toNanos());
-        List<Refused> next = new ArrayList<>(all);
-        if (before != null) {
-            next.remove(before);
-        } else if (next.size() == MOST) {
-            next.remove(0);
-        }
-        next.add(new Refused(InstanceAddress.of(instance), nanos, nanoTime.getAsLong() + nanos));
-        replace(List.copyOf(next));
+    void add(ServiceInstance instance) {
+        InstanceAddress address = InstanceAddress.of(instance);
+        change(next -> {
+            if (!isAvoided(next.get(address))) {
+                Refused before = next.remove(address);
+                long nanos = before == null ? SHORTEST.toNanos() : Math.min(2 * before.nanos, LONGEST.toNanos());
+                next.put(address, new Refused(nanos, nanoTime.getAsLong() + nanos));
+            }
+            if (next.size() > MOST) {
+                next.remove(next.keySet().iterator().next());
+            }
+        });
     }
 
     /** Removes an instance because it has responded. */
     void remove(ServiceInstance instance) {
-        if (find(instance) != null) {
-            synchronized (this) {
-                replace(all.stream().filter(refused -> !refused.is(instance)).toList());
-            }
+        if (!all.isEmpty() && all.containsKey(InstanceAddress.of(instance))) {
+            change(next -> next.remove(InstanceAddress.of(instance)));
         }
     }
 
-    @SuppressWarnings("NonAtomicVolatileUpdate") // only under the lock
-    private void replace(List<Refused> next) {
+    private synchronized void change(Consumer<Map<InstanceAddress, Refused>> change) {
+        Map<InstanceAddress, Refused> next = new LinkedHashMap<>(all);
+        change.accept(next);
         all = next;
-        changes++;
+        changes.incrementAndGet();
     }
 
-    private boolean isAvoided(Refused known) {
-        return nanoTime.getAsLong() - known.untilNanos < 0;
-    }
-
-    private @Nullable Refused find(ServiceInstance instance) {
-        List<Refused> now = all;
-        for (int i = 0; i < now.size(); i++) {
-            if (now.get(i).is(instance)) {
-                return now.get(i);
-            }
-        }
-        return null;
+    private boolean isAvoided(@Nullable Refused known) {
+        return known != null && nanoTime.getAsLong() - known.untilNanos < 0;
     }
 }

@@ -1,6 +1,7 @@
 package io.gossip.spring.boot.loadbalancer.internal.choice;
 
 import io.gossip.spring.boot.internal.SelfReport;
+import io.gossip.spring.boot.loadbalancer.internal.ListCache;
 import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.IntSupplier;
@@ -17,8 +18,6 @@ final class Turns {
     /** Spreads the rounds in which different instances pass. */
     private static final double GOLDEN_RATIO = 0.618_033_988_749_895;
 
-    private record Largest(List<ServiceInstance> among, double share) {}
-
     private final IntSupplier counter;
     private final IntSupplier orders;
     private final boolean weights;
@@ -27,7 +26,7 @@ final class Turns {
     /** No share is larger, so an instance with this one need not be compared with the others. */
     private final double fullShare;
 
-    private volatile Largest largest = new Largest(List.of(), 0);
+    private final ListCache<Double> largestShares;
     private volatile int order;
     private volatile int offset;
 
@@ -43,6 +42,8 @@ final class Turns {
         this.share =
                 weights ? any -> (double) SelfReport.weightOf(any) * SelfReport.warmthOf(any) : SelfReport::warmthOf;
         this.fullShare = weights ? Double.POSITIVE_INFINITY : SelfReport.NONE.warmth();
+        this.largestShares =
+                new ListCache<>(all -> all.stream().mapToDouble(share).max().orElse(0));
     }
 
     /** Takes turns until an instance accepts; null if none does within two rounds, one of which is complete. */
@@ -91,20 +92,9 @@ final class Turns {
 
     private boolean takesPart(ServiceInstance instance, List<ServiceInstance> instances, int round, int place) {
         double own = share.applyAsDouble(instance);
-        double most = own < fullShare ? largestShare(instances) : own;
+        double most = own < fullShare ? largestShares.of(instances) : own;
         double part = own < most ? own / most : 1;
         double phase = place * GOLDEN_RATIO;
         return part >= 1 || Math.floor((round + 1.0) * part + phase) > Math.floor(round * part + phase);
-    }
-
-    @SuppressWarnings("ReferenceEquality") // a list stays the same object until an instance changes
-    private double largestShare(List<ServiceInstance> instances) {
-        Largest known = largest;
-        if (known.among != instances) {
-            known = new Largest(
-                    instances, instances.stream().mapToDouble(share).max().orElse(0));
-            largest = known;
-        }
-        return known.share;
     }
 }
