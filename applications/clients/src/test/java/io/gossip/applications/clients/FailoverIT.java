@@ -98,6 +98,9 @@ class FailoverIT {
                     .containsExactly("");
         }
 
+        // Or the client might still use its connection to the closed server.
+        here.withdraw();
+        caller.awaitInstances();
         Call away = get();
         sender.outcomeOf(away);
         assertThat(far.requestsOf(away))
