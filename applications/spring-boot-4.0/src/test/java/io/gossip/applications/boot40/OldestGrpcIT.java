@@ -19,6 +19,7 @@ import io.grpc.netty.NettyServerBuilder;
 import io.grpc.protobuf.services.HealthStatusManager;
 import io.grpc.stub.MetadataUtils;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -91,7 +92,7 @@ class OldestGrpcIT {
     /** The server rejects every call with its port, which needs no generated classes. */
     private int startServer() throws IOException {
         int number = servers.size();
-        servers.add(NettyServerBuilder.forAddress(new InetSocketAddress("127.0.0.1", 0))
+        servers.add(NettyServerBuilder.forAddress(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))
                 .addService(new HealthStatusManager().getHealthService())
                 .intercept(new ServerInterceptor() {
                     @Override

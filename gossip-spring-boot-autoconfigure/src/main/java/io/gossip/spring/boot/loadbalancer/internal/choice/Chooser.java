@@ -49,7 +49,11 @@ public final class Chooser {
      */
     public record Call(Ranking ranking, @Nullable String key, boolean idempotent, boolean hasSession) {}
 
-    /** @param leaving null unless the call should leave the offered instances; chooses again, given the usable ones beyond them */
+    /**
+     * Where a call goes.
+     *
+     * @param leaving null unless the call should leave the offered instances; chooses again, given the usable ones beyond them
+     */
     public record Choice(ServiceInstance instance, @Nullable Function<List<ServiceInstance>, ServiceInstance> leaving) {
 
         /** The instance that gets the call, if these are the usable ones that were not offered. */
@@ -88,7 +92,11 @@ public final class Chooser {
         return new AtomicInteger(ThreadLocalRandom.current().nextInt(FIRST_TURNS))::incrementAndGet;
     }
 
-    /** @param unreachable matches the instances that a call cannot go to */
+    /**
+     * Ranks the instances of a service or of its fallback.
+     *
+     * @param unreachable matches the instances that a call cannot go to
+     */
     public Rank rank(List<ServiceInstance> instances, Predicate<ServiceInstance> unreachable) {
         Rank best = instances.isEmpty() ? Rank.MISSING : Rank.UNREACHABLE;
         for (int i = 0; i < instances.size() && best != Rank.USABLE; i++) {
