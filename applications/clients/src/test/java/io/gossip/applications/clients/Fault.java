@@ -1,6 +1,8 @@
 package io.gossip.applications.clients;
 
-import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import java.time.Duration;
 
 /** How an instance fails. Its member stays in the cluster, so only calls tell a caller about it. */
 enum Fault {
@@ -27,10 +29,14 @@ enum Fault {
     STALE_CONNECTION {
         @Override
         void inject(Server server, Runnable use) {
-            use.run();
-            assertThat(server.hasConnections())
-                    .as("the client keeps a connection")
-                    .isTrue();
+            // A client need not put each connection into its pool.
+            await("the client keeps a connection")
+                    .pollInSameThread()
+                    .pollDelay(Duration.ZERO)
+                    .until(() -> {
+                        use.run();
+                        return server.hasConnections();
+                    });
             server.close();
         }
     },
