@@ -1,5 +1,6 @@
-# What .ci/run and .ci/nightly share. Each of them defines a function step_some_name for each step, and ends with `run_steps "$@"`.
-# shellcheck shell=bash
+# What .ci/run and .ci/nightly share. Each of them defines a function step_some_name for each step, sets the array `steps` and the
+# seconds in `step_timeout`, and ends with `run_steps "$@"`.
+# shellcheck shell=bash disable=SC2034,SC2154
 
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
@@ -10,8 +11,6 @@ export MAVEN_ARGS="${MAVEN_ARGS:-} --batch-mode" MAVEN_OPTS="${MAVEN_OPTS:-} -Dj
 # Two builds may download the same file at once. With this, each has a temporary file of its own.
 MAVEN_OPTS+=" -Daether.connector.resumeDownloads=false"
 
-# More than twice what the longest step takes.
-step_timeout=1500
 test_times="$PWD/target/test-times.txt"
 
 # The applications that most changes can break. .ci/run tests these, and .ci/nightly all others. The longest come first, so that the
@@ -157,7 +156,7 @@ run_steps() {
     for current in "$@"; do
         printf '\n==> %s\n' "$current"
         began=$SECONDS
-        .ci/watchdog $step_timeout &
+        .ci/watchdog "$step_timeout" &
         watchdog=$!
         # As the condition of an `if`, the step would go on after a command has failed.
         set +e
