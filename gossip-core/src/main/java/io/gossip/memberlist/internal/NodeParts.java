@@ -29,7 +29,6 @@ import io.gossip.memberlist.internal.link.SecureStreams;
 import io.gossip.memberlist.internal.link.StreamClient;
 import io.gossip.memberlist.internal.link.TcpFallback;
 import io.gossip.memberlist.internal.probe.FailureDetector;
-import io.gossip.memberlist.internal.probe.Helpers;
 import io.gossip.memberlist.internal.probe.IndirectPings;
 import io.gossip.memberlist.internal.probe.Probe;
 import io.gossip.memberlist.internal.proof.CertificateChains;
@@ -46,6 +45,7 @@ import io.gossip.memberlist.internal.swim.Admission;
 import io.gossip.memberlist.internal.swim.Claims;
 import io.gossip.memberlist.internal.swim.Corrections;
 import io.gossip.memberlist.internal.swim.Hearsay;
+import io.gossip.memberlist.internal.swim.Helpers;
 import io.gossip.memberlist.internal.swim.Intake;
 import io.gossip.memberlist.internal.swim.LocalHealth;
 import io.gossip.memberlist.internal.swim.Membership;
@@ -162,7 +162,9 @@ public final class NodeParts implements Transport.Handler, MemberlistLayer {
         this.direct = new DirectSender(config, loop, table, sender, this::streamClient, proofs, this::keyIsNew);
         LogLimiter seldom = Probe.newLimiter(loop);
         TcpFallback tcp = new TcpFallback(config.probing(), seldom);
-        this.rollCall = new RollCall(config, loop, table, pendingAcks, sender, this::streamClient, tcp, this::keyIsNew);
+        Helpers helpers = new Helpers(config, loop, table);
+        this.rollCall = new RollCall(
+                config, loop, table, helpers, pendingAcks, sender, this::streamClient, tcp, this::keyIsNew);
         this.hearsay = new Hearsay(config, loop, table, rollCall);
         this.absence = new Absence(config, loop, table, rollCall, news, this::exchange, this::askSeeds);
         Admission admission = new Admission(application, table, config.name());
@@ -207,7 +209,6 @@ public final class NodeParts implements Transport.Handler, MemberlistLayer {
         SecureStreams streams = new SecureStreams(
                 loop, transport, config.framing(), codec, environment.nonces(), table::memberAt, packetKeys, badInput);
         this.streamClient = new StreamClient(loop, streams, badInput, metrics);
-        Helpers helpers = new Helpers(config, loop, table);
         this.probeTools = new Probe.Tools(
                 config,
                 loop,

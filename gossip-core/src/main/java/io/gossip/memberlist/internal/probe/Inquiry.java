@@ -41,6 +41,7 @@ final class Inquiry {
     /** How many witnesses end the search; 0 while there is no search. */
     private int wanted;
 
+    private boolean promptWitness;
     private Runnable searchEnded = () -> {};
     private Timer next = NO_TIMER;
 
@@ -57,7 +58,7 @@ final class Inquiry {
 
     /** The helpers to begin with. */
     List<MemberEntry> firstHelpers() {
-        return tools.helpers().choose(tools.config().probing().indirectChecks(), target, List.of());
+        return tools.helpers().first(tools.config().probing().indirectChecks(), target.name);
     }
 
     /** Asks a helper to ping the target. */
@@ -106,6 +107,11 @@ final class Inquiry {
         }
     }
 
+    /** Whether helpers were asked, and none has answered before its ack was late. */
+    boolean lacksPromptAnswer() {
+        return !asked.isEmpty() && !promptWitness;
+    }
+
     /** Whether helpers were asked, and none has answered. */
     boolean isUnheard() {
         return !asked.isEmpty() && witnesses.isEmpty();
@@ -128,7 +134,7 @@ final class Inquiry {
         }
         next = tools.loop().schedule(pauseNanos, () -> {
             List<MemberEntry> more =
-                    roundsLeft == 0 ? List.of() : tools.helpers().choose(2 * askedLast, target, asked);
+                    roundsLeft == 0 ? List.of() : tools.helpers().further(2 * askedLast, target.name, asked);
             if (more.isEmpty()) {
                 searchEnded.run();
             } else {
@@ -139,13 +145,14 @@ final class Inquiry {
     }
 
     private void answered(MemberEntry helper, long askedAt) {
+        long roundTripNanos = tools.loop().nanoTime() - askedAt;
+        promptWitness |= roundTripNanos < lateNanos;
         if (!witnesses.contains(helper)) {
             witnesses.add(helper);
         }
         if (wanted > 0 && witnesses.size() >= wanted) {
             wanted = 0;
             // The target may be farther from the helper than this node is, and slower.
-            long roundTripNanos = tools.loop().nanoTime() - askedAt;
             next.cancel();
             next = tools.loop().schedule(lateNanos / 5 + 2 * roundTripNanos, searchEnded);
         }

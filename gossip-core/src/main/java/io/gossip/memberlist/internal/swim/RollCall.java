@@ -55,6 +55,7 @@ public final class RollCall {
     private final MemberlistConfig config;
     private final EventLoop loop;
     private final MemberTable table;
+    private final Helpers helpers;
     private final PendingAcks pendingAcks;
     private final PacketSender sender;
     private final Supplier<StreamClient> streams;
@@ -69,6 +70,7 @@ public final class RollCall {
             MemberlistConfig config,
             EventLoop loop,
             MemberTable table,
+            Helpers helpers,
             PendingAcks pendingAcks,
             PacketSender sender,
             Supplier<StreamClient> streams,
@@ -77,6 +79,7 @@ public final class RollCall {
         this.config = config;
         this.loop = loop;
         this.table = table;
+        this.helpers = helpers;
         this.pendingAcks = pendingAcks;
         this.sender = sender;
         this.streams = streams;
@@ -171,7 +174,7 @@ public final class RollCall {
             ProbeConfig probing = config.probing();
             await(Math.max(waitNanos, probing.interval().toNanos() - waitNanos), () -> end(false));
             IndirectPing request = new IndirectPing(sequence, callee.address, callee.name, false, null, config.name());
-            for (MemberEntry helper : table.selectAlive(probing.indirectChecks(), it -> !it.name.equals(callee.name))) {
+            for (MemberEntry helper : helpers.first(probing.indirectChecks(), callee.name)) {
                 sender.send(request, helper.address().socketAddress(), PacketSender.NO_LISTENER);
             }
             if (tcp.allows(callee.name)) {

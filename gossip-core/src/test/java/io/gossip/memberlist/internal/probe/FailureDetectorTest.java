@@ -6,6 +6,7 @@ import static io.gossip.memberlist.Say.left;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.memberlist.Peer;
+import io.gossip.memberlist.Refinement;
 import io.gossip.memberlist.Rig;
 import io.gossip.memberlist.Say;
 import io.gossip.wire.Message.Ping;
@@ -189,6 +190,7 @@ class FailureDetectorTest {
 
     @Test
     void aProbeThatFailsTakesTheWholeIntervalAndTheNextStartsThen() {
+        rig = new Rig(config -> config.without(Refinement.REFUSAL));
         Peer b = rig.peer("b");
         long start = rig.time.nanoTime();
         rig.failureDetector.start(0);

@@ -1,5 +1,6 @@
 package io.gossip.memberlist.internal.probe;
 
+import static io.gossip.memberlist.Say.address;
 import static io.gossip.memberlist.Say.addressOf;
 import static io.gossip.memberlist.Say.alive;
 import static io.gossip.memberlist.Say.suspect;
@@ -22,6 +23,7 @@ import io.gossip.wire.NodeState;
 import io.gossip.wire.Versions;
 import java.time.Duration;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -466,11 +468,48 @@ class ProbeTest {
             assertThat(rig.health.score()).isEqualTo(score);
         }
 
+        @ParameterizedTest(name = "one helper answers after {0} ms: health {1}")
+        @CsvSource({"49, 0", "50, 3"})
+        void silentHelpersDoNotCountIfOneAnswersPromptly(int millis, int score) {
+            Peer c = rig.peers("c", "d", "e").get(0);
+            probe();
+            rig.advanceMillis(500 + millis);
+            c.tells(new Ack(c.heard(Ping.class).get(0).sequence(), Bytes.EMPTY));
+            rig.advanceMillis(500);
+            assertThat(rig.state("b")).isEqualTo(NodeState.SUSPECT);
+            assertThat(rig.health.score()).isEqualTo(score);
+        }
+
         @Test
-        void localHealthWorsensIfNoMemberCouldHelp() {
+        void theSilenceOfTheOnlyOtherMemberDoesNotWorsenLocalHealth() {
             probe();
             rig.advanceMillis(1000);
-            assertThat(rig.health.score()).isEqualTo(1);
+            assertThat(rig.state("b")).isEqualTo(NodeState.SUSPECT);
+            assertThat(rig.health.score()).isZero();
+        }
+
+        @ParameterizedTest(name = "{0} helpers: health {1}")
+        @CsvSource({"0, 1", "3, 3"})
+        void withoutTheRefinementLocalHealthFollowsLifeguard(int helpers, int score) {
+            use(new Rig(config -> config.without(Refinement.REFUSAL)));
+            List.of("c", "d", "e")
+                    .subList(0, helpers)
+                    .forEach(name -> rig.peer(name).answersPings());
+            probe();
+            rig.advanceMillis(1000);
+            assertThat(rig.health.score()).isEqualTo(score);
+        }
+
+        @Test
+        void findsTheOneSurvivorOfManyBecauseItHasPingedThisNode() {
+            IntStream.range(1, 250).forEach(i -> rig.intake.alive(alive("dead" + i, 1, address("10.0.1." + i, 7946))));
+            Peer survivor = rig.peer("c").answersPings();
+            probe();
+            rig.advanceMillis(100);
+            survivor.tells(new Ping(1, "a", null, "c"));
+            rig.advanceMillis(900);
+            assertThat(rig.state("b")).isEqualTo(NodeState.SUSPECT);
+            assertThat(rig.health.score()).isZero();
         }
 
         @Test

@@ -72,6 +72,14 @@ class HearsayTest {
     }
 
     @Test
+    void theHelperThatHelpedLastIsAskedAgain() {
+        IntStream.range(1, 100)
+                .forEach(i -> rig.intake.alive(Say.alive("far" + i, 1, Say.address("10.0.1." + i, 7946))));
+        rig.probeTools.helpers().helped(List.of(rig.entry("b")));
+        anAnswerThroughAHelperCounts();
+    }
+
+    @Test
     void anAnswerOverTcpCounts() {
         rig.stranger("c").answersStreams(request -> new Ack(((Ping) request).sequence(), Bytes.EMPTY));
         merge(known("b", 1, ALIVE), known("c", 1, ALIVE));
