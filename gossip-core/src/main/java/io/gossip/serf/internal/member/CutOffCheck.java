@@ -8,23 +8,24 @@ import io.gossip.serf.Member;
 import io.gossip.serf.MemberStatus;
 import io.gossip.serf.SerfConfig;
 import io.gossip.wire.Address;
-import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.NavigableSet;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Detects when most members fall silent at once, because then it is more likely that this node is cut off. Members that fell silent together
  * stay {@linkplain Member#suspected suspected} after they have failed, so that callers keep using the services they know. Two kinds of
  * members are not kept: those whose hosts refuse connections, because their processes have ended, and those that had already fallen silent
- * while the others still answered. Members that fall silent soon after they have joined stop counting when
- * another node joins, because a process that crashes again and again under new names would outnumber a small cluster.
+ * while the others still answered.
+ *
+ * <p>Jobs that end without leaving, or a process that keeps crashing under new names, would outnumber a small cluster. They are
+ * <em>short-lived</em>: they fall silent soon after they have joined. So do the members of a new deployment in a real cut, but then no
+ * others follow them. Short-lived members therefore count until a new node joins after one of them has fallen silent. From then on, neither
+ * they count nor the new node, if it turns out to be short-lived too.
  *
  * <p>Most members are silent if they outnumber this node and the members that it can reach. A node that is cut off probes slowly and needs
  * minutes to suspect everyone, so at first only the few members that have just answered its probes count as reachable. Once {@value #SAMPLE}
@@ -53,10 +54,19 @@ public final class CutOffCheck {
     /** One may be a member on this side, which crashed when the cut began. */
     private static final int WITNESSES = 2;
 
-    private static final Comparator<MemberRow> BY_LAST_ANSWER =
-            (one, other) -> one.answeredAtNanos == other.answeredAtNanos
-                    ? one.name.compareTo(other.name)
-                    : Long.signum(one.answeredAtNanos - other.answeredAtNanos);
+    /** What has become of a member. */
+    private enum State {
+        /** Present, and not suspected. */
+        TRUSTED,
+        /** Present, but it does not answer. */
+        SILENT,
+        /** It has fallen silent and failed, and callers have dropped it. */
+        FAILED,
+        /** It has failed together with most others, and stays suspected. */
+        KEPT,
+        /** It has left, or its host refuses connections. This node has no part in the check either. */
+        IRRELEVANT
+    }
 
     private final boolean enabled;
 
@@ -67,26 +77,22 @@ public final class CutOffCheck {
     private final Members members;
     private final Outbox outbox;
 
-    /** Present members that do not answer. */
+    /** The members in each state. Sets spare a mass failure from reading all lost members for each further one. */
     private final Set<MemberRow> silent;
 
-    /** Present members that are not suspected. Those that have not answered recently are removed when they are counted. */
+    private final Set<MemberRow> kept;
+
+    /** Old failures are removed from it. */
+    private final Set<MemberRow> failed;
+
+    /** The trusted members. Those that have not answered recently are removed when they are counted. */
     private final Set<MemberRow> answering;
+
+    /** The silent and the kept members that do not count. */
+    private final Set<MemberRow> uncounted;
 
     /** The first members that have answered a probe since any member last fell silent. */
     private final Set<String> sample = new HashSet<>();
-
-    /** Members that have fallen silent and failed, and are no longer suspected. Old failures are removed at the next one. */
-    private final Set<MemberRow> failed;
-
-    /** Members that have failed together and stay suspected, in the order of their last answers. */
-    private final NavigableSet<MemberRow> missed;
-
-    /** Those of the silent and the missed members that do not count. */
-    private final Set<MemberRow> replaced;
-
-    /** The short-lived members that have fallen silent since the last join. */
-    private final Set<MemberRow> shortLived;
 
     private final long startedAtNanos;
 
@@ -95,6 +101,15 @@ public final class CutOffCheck {
 
     /** At how many of them a node has joined since. */
     private int witnesses;
+
+    /** The short-lived member that fell silent last. */
+    private @Nullable MemberRow lastShortLived;
+
+    /** When a new node last followed such a member. */
+    private long followedAtNanos;
+
+    /** The latest answer of a member that has been kept. */
+    private long keptAnsweredAtNanos;
 
     /** When most members were last found silent. */
     private long cutOffAtNanos;
@@ -110,26 +125,33 @@ public final class CutOffCheck {
         this.loop = loop;
         this.members = members;
         this.outbox = outbox;
-        this.silent = members.select(
-                row -> members.isPresentOther(row) && row.suspected && !row.refused, new LinkedHashSet<>());
-        this.answering = members.select(row -> mayAnswer(row) && hasAnswered(row), new LinkedHashSet<>());
-        this.failed = members.select(row -> hasFailedSilently(row) && !row.suspected, new LinkedHashSet<>());
-        this.missed = members.select(row -> hasFailedSilently(row) && row.suspected, new TreeSet<>(BY_LAST_ANSWER));
-        this.shortLived = members.select(row -> row.shortLived && !row.replaced, new LinkedHashSet<>());
-        this.replaced = members.select(
-                row -> row.replaced
-                        && row.suspected
-                        && !row.refused
-                        && (members.isPresentOther(row) || hasFailedSilently(row)),
-                new HashSet<>());
+        this.silent = members.select(row -> stateOf(row) == State.SILENT, new LinkedHashSet<>());
+        this.kept = members.select(row -> stateOf(row) == State.KEPT, new LinkedHashSet<>());
+        this.failed = members.select(row -> stateOf(row) == State.FAILED, new LinkedHashSet<>());
+        this.uncounted = members.select(this::isUncounted, new HashSet<>());
+        this.answering = members.select(this::isAnswering, new HashSet<>());
         this.startedAtNanos = loop.nanoTime();
+        this.followedAtNanos = startedAtNanos - 1;
+    }
+
+    private State stateOf(MemberRow row) {
+        if (members.isPresentOther(row) && !row.suspected) {
+            return State.TRUSTED;
+        } else if (members.isPresentOther(row) && !row.refused) {
+            return State.SILENT;
+        } else if (row.status == MemberStatus.FAILED && !row.refused) {
+            return row.suspected ? State.KEPT : State.FAILED;
+        }
+        return State.IRRELEVANT;
     }
 
     /** Called when a member that was not suspected turns out to be silent. */
     void fellSilent(MemberRow row) {
         long now = loop.nanoTime();
         row.shortLived = now - row.joinedAtNanos < Math.min(SHORT_LIFE_NANOS, (now - startedAtNanos) / 2);
-        row.replaced = false;
+        if (row.shortLived) {
+            lastShortLived = row;
+        }
         sample.clear();
     }
 
@@ -138,54 +160,60 @@ public final class CutOffCheck {
         if (!enabled) {
             return;
         }
+        forgetOldFailures();
         long now = loop.nanoTime();
-        failed.removeIf(row -> now - row.goneAtNanos >= TOGETHER_NANOS);
-        long sinceLastAnswer = missed.isEmpty() ? Long.MAX_VALUE : now - missed.last().answeredAtNanos;
+        long lastAnswer = kept.isEmpty() ? startedAtNanos : keptAnsweredAtNanos;
         for (MemberRow row : failed) {
-            sinceLastAnswer = Math.min(sinceLastAnswer, now - row.answeredAtNanos);
+            lastAnswer = later(lastAnswer, row.answeredAtNanos);
         }
-        List<MemberRow> together = new ArrayList<>();
-        for (MemberRow row : failed) {
-            if (sinceLastAnswer - (now - row.goneAtNanos) >= fastestFailureNanos) {
-                together.add(row);
-            }
-        }
-        if (isCutOff(missed.size()
-                + (int) together.stream().filter(row -> !row.replaced).count())) {
-            if (missed.isEmpty() || witnesses >= WITNESSES) {
+        long earliestFailure = lastAnswer + fastestFailureNanos;
+        List<MemberRow> together = failed.stream()
+                .filter(row -> row.goneAtNanos - earliestFailure >= 0)
+                .toList();
+        if (isCutOff(together.stream().filter(this::counts).count())) {
+            if (kept.isEmpty() || witnesses >= WITNESSES) {
                 witnesses = 0;
                 behindTheCut.clear();
-                Stream.of(missed, together, silent)
+                Stream.of(kept, together, silent)
                         .flatMap(Collection::stream)
                         .forEach(row -> behindTheCut.add(row.node().address()));
             }
             cutOffAtNanos = now;
+            keptAnsweredAtNanos = lastAnswer;
             together.forEach(row -> suspect(row, true));
             loop.schedule(RETURN_NANOS, this::check); // the first estimate may be wrong
         }
     }
 
+    private void forgetOldFailures() {
+        failed.removeIf(row -> loop.nanoTime() - row.goneAtNanos >= TOGETHER_NANOS);
+    }
+
+    private static long later(long one, long other) {
+        return one - other > 0 ? one : other;
+    }
+
     /**
      * Whether most members are silent. Suspected members count before they have failed.
      *
-     * @param together how many members have failed together
+     * @param together how many members have failed together and are not kept yet
      */
-    private boolean isCutOff(int together) {
-        answering.removeIf(row -> !hasAnswered(row));
+    private boolean isCutOff(long together) {
+        answering.removeIf(row -> !isAnswering(row));
         int reachable = sample.size() < SAMPLE ? answering.size() : members.presentOthers() - silent.size();
-        return together + silent.size() - replaced.size() > reachable + 1;
+        return together + kept.size() + silent.size() - uncounted.size() > reachable + 1;
     }
 
-    private static boolean hasFailedSilently(MemberRow row) {
-        return row.status == MemberStatus.FAILED && !row.refused;
+    private boolean counts(MemberRow row) {
+        return !row.shortLived || row.joinedAtNanos - followedAtNanos > 0;
     }
 
-    private boolean mayAnswer(MemberRow row) {
-        return members.isPresentOther(row) && !row.suspected;
+    private boolean isUncounted(MemberRow row) {
+        return !counts(row) && (stateOf(row) == State.SILENT || stateOf(row) == State.KEPT);
     }
 
-    private boolean hasAnswered(MemberRow row) {
-        return loop.nanoTime() - row.answeredAtNanos < fastestFailureNanos;
+    private boolean isAnswering(MemberRow row) {
+        return stateOf(row) == State.TRUSTED && loop.nanoTime() - row.answeredAtNanos < fastestFailureNanos;
     }
 
     /** Called when a member has answered a probe. */
@@ -200,11 +228,8 @@ public final class CutOffCheck {
     }
 
     private void answered(MemberRow row) {
-        boolean wasMissed = missed.remove(row); // its place changes
         row.answeredAtNanos = loop.nanoTime();
-        if (wasMissed) {
-            missed.add(row);
-        } else if (mayAnswer(row)) {
+        if (isAnswering(row)) {
             answering.add(row);
         }
     }
@@ -213,10 +238,13 @@ public final class CutOffCheck {
     void joined(MemberRow row) {
         if (row.cause.reason() != Cause.Reason.RETURNED) {
             row.joinedAtNanos = loop.nanoTime();
-        }
-        for (MemberRow earlier : List.copyOf(shortLived)) {
-            earlier.replaced = true;
-            members.changed(earlier);
+            forgetOldFailures();
+            if (Stream.of(silent, kept, failed).anyMatch(rows -> rows.contains(lastShortLived))) {
+                followedAtNanos = row.joinedAtNanos;
+                Stream.concat(silent.stream(), kept.stream())
+                        .filter(this::isUncounted)
+                        .forEach(uncounted::add);
+            }
         }
         answered(row);
         if (behindTheCut.remove(row.node().address()) && ++witnesses == WITNESSES) {
@@ -228,11 +256,11 @@ public final class CutOffCheck {
     /** Must be called periodically. Accepts that members have failed if they did not return after the node was connected again. */
     public void check() {
         long now = loop.nanoTime();
-        if (isCutOff(missed.size())) {
+        if (isCutOff(0)) {
             cutOffAtNanos = now;
         }
         if ((witnesses >= WITNESSES && now - connectedAtNanos >= RETURN_NANOS) || now - cutOffAtNanos >= RETURN_NANOS) {
-            List.copyOf(missed).forEach(row -> suspect(row, false));
+            List.copyOf(kept).forEach(row -> suspect(row, false));
         }
     }
 

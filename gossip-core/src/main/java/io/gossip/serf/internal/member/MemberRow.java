@@ -38,9 +38,6 @@ public final class MemberRow {
     /** Whether it fell silent soon after that; see {@link CutOffCheck}. */
     boolean shortLived;
 
-    /** Whether it was short-lived, and a node has joined since it fell silent. */
-    boolean replaced;
-
     /** Until when a node at another address may be about to take over its name; null if none has claimed it. */
     @Nullable
     Long claimedUntilNanos;

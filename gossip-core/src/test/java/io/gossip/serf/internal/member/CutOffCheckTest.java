@@ -187,6 +187,29 @@ class CutOffCheckTest {
     }
 
     @Test
+    void jobsThatFollowOtherJobsAreNoMajority() {
+        rig.time.advance(Duration.ofMinutes(5));
+        for (int size : List.of(15, 25)) {
+            List<String> jobs = growTo(size);
+            jobs.forEach(rig::suspected);
+            jobs.forEach(rig::gone);
+            checkLater();
+        }
+        assertThat(suspected()).isEmpty();
+    }
+
+    @Test
+    void aCutRightAfterADeploymentIsNoticedIfTheLastJobEndedLongAgo() {
+        rig.time.advance(Duration.ofMinutes(5));
+        growTo(6).forEach(rig::gone);
+        rig.time.advance(Duration.ofMinutes(1));
+        List<String> deployed = growTo(20);
+        deployed.forEach(rig::suspected);
+        deployed.forEach(rig::gone);
+        assertThat(suspected()).containsExactlyInAnyOrderElementsOf(deployed);
+    }
+
+    @Test
     void aCutRightAfterADeploymentOrAnotherCutIsNoticed() {
         rig.time.advance(Duration.ofMinutes(5));
         List<String> deployed = growTo(20);
