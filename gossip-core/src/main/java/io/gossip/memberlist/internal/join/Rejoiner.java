@@ -17,9 +17,7 @@ import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -29,7 +27,6 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -44,17 +41,12 @@ import org.slf4j.LoggerFactory;
  *
  * <p>A seed is joined whichever node answers there, because the user has configured the address. A lost member has to
  * answer a ping by name first, because its address may now belong to another cluster. One that returns under a new name
- * is therefore found through the seeds. A seed that announces another address than the configured one counts as missing,
- * which costs the cluster about one push/pull for each maximum delay.
- *
- * <p>The delay between two rounds doubles up to a limit, and is shortened at random by up to a half, so that nodes
- * that start together do not retry in step. Most splits and restarts are over within minutes, so the limit is lower for
- * that time after the start, and after a member has failed or a seed has left.
+ * is therefore found through the seeds. {@link RejoinDelays} decides when to try, {@link SeedPauses} which seeds to leave out, and
+ * {@link Isolation} what to tell the operator.
  *
  * <p>A node that is <em>alone</em> tries all seeds in each round, and a few lost members. In a cluster of any size,
  * about {@value #SEARCHERS} nodes try the seeds and a member that is {@linkplain LostMembers split off}. For each other
- * lost member, all nodes together make about one attempt for each maximum delay, and about two for the address of a seed that keeps
- * failing while nothing points to a split.
+ * lost member, all nodes together make about one attempt for each maximum delay.
  *
  * <p>A node that is restarted before the others notice, and that is its own only seed, has no node to try. But the others
  * still probe it, so it joins the first one that it does not know.
@@ -62,15 +54,6 @@ import org.slf4j.LoggerFactory;
 public final class Rejoiner implements MemberTable.Listener {
 
     private static final Logger log = LoggerFactory.getLogger(Rejoiner.class);
-
-    /** The log reports that no seed answers when the delay has reached the initial delay multiplied by this number. */
-    private static final int PATIENCE = 8;
-
-    /** A node counts as isolated when it has been alone for this many maximum delays: a minute by default. */
-    private static final int ISOLATED_AFTER = 2;
-
-    /** A message gives the reasons for this many seeds. */
-    private static final int FAILURES_SHOWN = 3;
 
     /** A node that is alone tries this many lost members at once. */
     private static final int LOST_AT_ONCE = 3;
@@ -81,14 +64,8 @@ public final class Rejoiner implements MemberTable.Listener {
     /** With this many, no node of a large cluster searches in about one round of 3,000. */
     private static final int SEARCHERS = 8;
 
-    /** A node hurries for this many maximum delays: five minutes by default. */
-    private static final int HASTE_LASTS = 10;
-
-    /** Meanwhile the delay is at most the initial one multiplied by this number: 4 s by default. */
-    private static final int HASTY_DELAY = 16;
-
     /** Further addresses of seeds wait for a later round. */
-    private static final int MAX_CONTACTED = 32;
+    static final int MAX_CONTACTED = 32;
 
     /** How long gossip may take to introduce a member, and the first pause after an unknown one was tried. */
     private static final long STRANGER_PAUSE_NANOS = Duration.ofSeconds(1).toNanos();
@@ -100,16 +77,15 @@ public final class Rejoiner implements MemberTable.Listener {
     private final AntiEntropy antiEntropy;
     private final String selfName;
     private final Predicate<InetSocketAddress> own;
-    private final Warnings warnings;
+    private final RejoinDelays delays;
+    private final SeedPauses pauses;
+    private final Isolation isolation;
     private final List<SeedAddress> seeds;
     private final LostMembers lost;
 
     /** Those of an earlier run. Kept apart while this node is alone, so that they do not crowd out the members that were alive. */
     private final LostMembers lostEarlier;
 
-    private final Map<SeedAddress, String> silentSeeds = new LinkedHashMap<>();
-    private final long initialNanos;
-    private final long maxNanos;
     private final long intervalNanos;
     private final long streamTimeoutNanos;
     private final Set<Attempt> underWay = new HashSet<>();
@@ -117,15 +93,6 @@ public final class Rejoiner implements MemberTable.Listener {
 
     /** The addresses of seeds with which an exchange is running. */
     private final Set<InetSocketAddress> contacted = new HashSet<>();
-
-    /** The addresses of seeds at which there is a member. */
-    private final Set<InetSocketAddress> seedMembers = new HashSet<>();
-
-    /** Those at which a member has gone while this node is in a hurry; it will probably be back soon. */
-    private final Set<InetSocketAddress> goneSeeds = new HashSet<>();
-
-    /** When to ask those again that have failed, or that have answered but announce another address, as a load balancer does. */
-    private final Map<InetSocketAddress, Long> paused = new HashMap<>();
 
     private final List<String> firstFailures = new ArrayList<>();
 
@@ -136,20 +103,11 @@ public final class Rejoiner implements MemberTable.Listener {
     private long strangerPauseNanos = STRANGER_PAUSE_NANOS;
     private Runnable joined = () -> {};
     private Consumer<List<String>> afterFirstAttempts = failures -> {};
-    private long waitNanos;
     private long startedAtNanos;
-    private long hastyUntilNanos;
     private long nextAtNanos;
-    private long aloneSince;
     private @Nullable Timer next;
     private boolean started;
     private boolean lonely;
-    private boolean informed;
-
-    /** Whether a seed's key or certificate has not matched since this node is alone. */
-    private boolean rejected;
-
-    private volatile @Nullable String isolation;
 
     /**
      * Creates a rejoiner that is not started yet.
@@ -165,7 +123,6 @@ public final class Rejoiner implements MemberTable.Listener {
             AntiEntropy antiEntropy,
             Predicate<InetSocketAddress> own,
             Warnings warnings) {
-        this.warnings = warnings;
         RejoinConfig settings = config.rejoin();
         this.loop = loop;
         this.random = random;
@@ -184,11 +141,11 @@ public final class Rejoiner implements MemberTable.Listener {
                 + (config.has(Refinement.CORRECTION)
                         ? 2 * config.streams().pushPullInterval().toNanos()
                         : 0);
-        this.initialNanos = settings.initialBackoff().toNanos();
-        this.maxNanos = settings.maxBackoff().toNanos();
+        this.delays = new RejoinDelays(settings, loop, random);
+        this.pauses = new SeedPauses(loop, table);
+        this.isolation = new Isolation(settings.maxBackoff(), loop, warnings);
         this.intervalNanos = settings.interval().toNanos();
         this.streamTimeoutNanos = config.streams().timeout().toNanos();
-        this.waitNanos = initialNanos;
         table.listen(this);
     }
 
@@ -202,8 +159,8 @@ public final class Rejoiner implements MemberTable.Listener {
         this.joined = joined;
         started = true;
         startedAtNanos = loop.nanoTime();
-        aloneSince = startedAtNanos;
-        hurry();
+        isolation.began();
+        delays.hurry();
         tryOnce();
         firstAttempts.addAll(underWay);
     }
@@ -226,7 +183,7 @@ public final class Rejoiner implements MemberTable.Listener {
 
     /** The reason why this node is alone although it has seeds on other machines, or null. May be called from any thread. */
     public @Nullable String isolation() {
-        return isolation;
+        return isolation.reason();
     }
 
     /** Looks for a member of an earlier run of this node like for one that has failed. Must be called before the start. */
@@ -294,9 +251,7 @@ public final class Rejoiner implements MemberTable.Listener {
     public void joined(MemberEntry entry) {
         dismiss(entry.name);
         if (!alone()) {
-            isolation = null;
-            silentSeeds.clear();
-            rejected = false;
+            isolation.ended();
         }
     }
 
@@ -307,22 +262,18 @@ public final class Rejoiner implements MemberTable.Listener {
         }
         boolean isSplit = entry.state() == NodeState.DEAD
                 && lost.failed(SeedAddress.of(entry.name, entry.address()), loop.calendarTime(), table.memberCount());
-        boolean wasSeed = seedMembers.remove(entry.address().socketAddress());
-        if (wasSeed && goneSeeds.size() < MAX_CONTACTED) {
-            goneSeeds.add(entry.address().socketAddress());
-            paused.remove(entry.address().socketAddress());
-        }
+        boolean wasSeed = pauses.gone(entry.address().socketAddress());
         if (wasSeed || entry.state() == NodeState.DEAD || alone()) {
-            hurry();
+            delays.hurry();
         }
         if (isSplit || alone()) {
-            paused.clear();
+            pauses.endAll();
         }
         if (alone()) {
-            aloneSince = loop.nanoTime();
-            waitNanos = initialNanos;
-            scheduleNext();
-        } else if (next == null || nextAtNanos - loop.nanoTime() > longestDelayNanos()) {
+            isolation.began();
+            delays.restart();
+        }
+        if (alone() || next == null || nextAtNanos - loop.nanoTime() > delays.longestNanos(false)) {
             scheduleNext();
         }
     }
@@ -331,29 +282,13 @@ public final class Rejoiner implements MemberTable.Listener {
         return table.memberCount() <= 1;
     }
 
-    private void hurry() {
-        hastyUntilNanos = loop.nanoTime() + HASTE_LASTS * maxNanos;
-    }
-
-    private boolean isHasty() {
-        return loop.nanoTime() - hastyUntilNanos < 0;
-    }
-
-    private long longestDelayNanos() {
-        long longest = alone() ? maxNanos : intervalNanos;
-        return isHasty() ? Math.min(longest, HASTY_DELAY * initialNanos) : longest;
-    }
-
     private void tryOnce() {
         next = null;
         scheduleNext();
-        paused.values().removeIf(until -> loop.nanoTime() - until >= 0);
-        if (!isHasty()) {
-            goneSeeds.clear();
-        }
+        pauses.roundBegins(delays.isHasty());
         lonely = alone();
         if (random.nextInt(Math.max(1, table.memberCount())) < SEARCHERS) {
-            seeds.forEach(seed -> attemptSeed(seed, this::isMemberOrPaused));
+            seeds.forEach(seed -> attemptSeed(seed, address -> pauses.isPaused(address) || needless(address)));
             lost.oneSplitOff(random).forEach(this::attemptLost);
         }
         if (lonely) {
@@ -363,30 +298,21 @@ public final class Rejoiner implements MemberTable.Listener {
         }
         lostEarlier.moveTo(lost);
         double share = Math.min(1, (double) lost.size() / table.memberCount());
-        if (random.nextDouble() * intervalNanos < share * longestDelayNanos()) {
+        if (random.nextDouble() * intervalNanos < share * delays.longestNanos(false)) {
             lost.some(1, random).forEach(this::attemptLost);
         }
     }
 
     /** Schedules the next round, unless there is no node to try. */
     private void scheduleNext() {
-        if (next != null) {
-            next.cancel();
-            next = null;
+        Tasks.cancel(next);
+        next = null;
+        long longest = delays.longestNanos(alone());
+        if (longest > 0 && !(seeds.isEmpty() && lostMembers().isEmpty())) {
+            long delayNanos = delays.nextNanos(longest);
+            nextAtNanos = loop.nanoTime() + delayNanos;
+            next = loop.schedule(delayNanos, this::tryOnce);
         }
-        long longest = longestDelayNanos();
-        if (longest == 0 || (seeds.isEmpty() && lostMembers().isEmpty())) {
-            return;
-        }
-        waitNanos = Math.min(waitNanos, longest);
-        long delayNanos = shortened(waitNanos);
-        nextAtNanos = loop.nanoTime() + delayNanos;
-        next = loop.schedule(delayNanos, this::tryOnce);
-        waitNanos = waitNanos > longest / 2 ? longest : waitNanos * 2;
-    }
-
-    private long shortened(long nanos) {
-        return nanos / 2 + random.nextLong(nanos / 2 + 1);
     }
 
     /** The name is resolved again while an earlier attempt still waits for an address, which may be out of date. */
@@ -404,18 +330,10 @@ public final class Rejoiner implements MemberTable.Listener {
         }
     }
 
-    private boolean isMemberOrPaused(InetSocketAddress seed) {
-        if (table.memberAt(seed) != null) {
-            seedMembers.add(seed);
-        }
-        return needless(seed) || paused.containsKey(seed);
-    }
-
     /** A node in a hurry gives up after one delay, because a connection that began during a split may not notice its end. */
     private void attemptLost(SeedAddress member) {
         if (underWay.stream().noneMatch(other -> !other.isSeed && other.isAt(member))) {
-            long timeoutNanos =
-                    isHasty() ? Math.min(streamTimeoutNanos, HASTY_DELAY * initialNanos) : streamTimeoutNanos;
+            long timeoutNanos = delays.hasten(streamTimeoutNanos);
             String name = String.valueOf(member.name());
             new Attempt(member, false)
                     .start(
@@ -469,10 +387,8 @@ public final class Rejoiner implements MemberTable.Listener {
             if (!alone() && !needless(seed)) {
                 pause(seed, failure == null);
             }
-            if (failure != null && mismatched.get() && started && alone() && !rejected && hasWaited()) {
-                rejected = true;
-                informed = true;
-                warnings.warn(log, "", "This node cannot join through {}: {}. {}", Address.of(seed), failure, advice());
+            if (failure != null && mismatched.get() && started && alone() && delays.hasWaited()) {
+                isolation.rejectedBy(seed, failure);
             }
             done.accept(failure);
         });
@@ -480,23 +396,12 @@ public final class Rejoiner implements MemberTable.Listener {
 
     /** Young nodes ask again sooner: the seed may start later, or a load balancer may have paired them off into several clusters. */
     private void pause(InetSocketAddress seed, boolean answered) {
-        long now = loop.nanoTime();
-        long roundNanos = shortened(Math.min(intervalNanos, now - startedAtNanos));
+        long roundNanos = delays.shortened(Math.min(intervalNanos, loop.nanoTime() - startedAtNanos));
         if (answered) {
-            paused.put(seed, now + roundNanos * table.memberCount());
-        } else if (!goneSeeds.contains(seed) && !lost.areSplitOff()) {
-            paused.put(seed, now + roundNanos * Math.max(1, table.memberCount() - 2) / 2);
+            pauses.answered(seed, roundNanos);
+        } else if (!lost.areSplitOff()) {
+            pauses.failed(seed, roundNanos);
         }
-    }
-
-    private boolean hasWaited() {
-        return waitNanos >= PATIENCE * initialNanos;
-    }
-
-    private String advice() {
-        return rejected
-                ? "Check that both nodes have the same key and label, or valid certificates from an authority that both trust"
-                : "Check the addresses, and that TCP and UDP are open between the nodes";
     }
 
     private void replaced(SeedAddress member) {
@@ -516,39 +421,12 @@ public final class Rejoiner implements MemberTable.Listener {
         if (lonely && result.contacted() > 0 && !alone()) {
             log.info("Joined a cluster of {} nodes through {}", table.memberCount(), where);
             lonely = false;
-            informed = false;
             joined.run();
             return;
         }
         log.debug("Tried {}: {} answered, {}", where, result.contacted(), result.failures());
-        if (isSeed && alone()) {
-            complain(where, result.failures());
-        }
-    }
-
-    /**
-     * Reports that a seed does not answer. This is normal for the first of several nodes with the same seeds, so the
-     * first message is delayed.
-     */
-    private void complain(SeedAddress seed, List<String> failures) {
-        if (failures.isEmpty()) {
-            return; // the seed is this node itself
-        }
-        String failure = failures.get(0);
-        silentSeeds.put(seed, failure);
-        if (!informed && hasWaited()) {
-            informed = true;
-            // On the same machine, every unused port refuses the connection; the reason would look like an error.
-            log.info(
-                    "No seed has answered yet, which is normal for the first node; still trying{}",
-                    seed.isLoopback() ? "" : " (" + failure + ")");
-        } else if (loop.nanoTime() - aloneSince >= ISOLATED_AFTER * maxNanos) {
-            boolean isNews = isolation == null;
-            isolation = "none of the configured seeds " + (rejected ? "accepts it: " : "answers: ")
-                    + silentSeeds.values().stream().limit(FAILURES_SHOWN).collect(Collectors.joining("; "));
-            if (isNews) {
-                warnings.warn(log, "", "This node is alone, as {}. {}; still trying", isolation, advice());
-            }
+        if (isSeed && alone() && !result.failures().isEmpty()) { // there is none if the seed is this node itself
+            isolation.failed(where, result.failures().get(0), delays.hasWaited());
         }
     }
 }
