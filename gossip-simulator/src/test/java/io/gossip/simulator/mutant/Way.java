@@ -22,7 +22,6 @@ enum Way {
     NEWS_ON_PINGS(skip("PacketSender.send", "fill")),
     REGULAR_PUSH_PULL(skip("AntiEntropy.exchangeRegularly", "exchangeWithRandomMember")),
     EARLY_PUSH_PULL(stub("AntiEntropy.hurryIfManyJoined")),
-    SEED_AGAIN(stub("AntiEntropy.askAgain")),
     DIRECT_ANNOUNCEMENT(stub("OwnNews.announce")),
     DIRECT_LEAVE(skip("OwnNews.leave", "getsConfirmations")),
     DIRECT_SUSPICION(stub("DirectSender.accused")),

@@ -18,7 +18,6 @@ import io.gossip.runtime.EventLoop;
 import io.gossip.runtime.Printable;
 import io.gossip.runtime.Timer;
 import io.gossip.runtime.internal.Tasks;
-import io.gossip.wire.Address;
 import io.gossip.wire.Bytes;
 import io.gossip.wire.Message;
 import io.gossip.wire.Message.Ping;
@@ -319,9 +318,6 @@ public final class AntiEntropy implements MemberTable.Listener {
                         if (failure == null && toldOfNoOther && lacksMany(theirs)) {
                             exchange(with, join, ignored -> {});
                         }
-                        if (failure == null && toldOfNoOther && isInFlux(theirs)) {
-                            askAgain(with);
-                        }
                         ended(failure);
                     });
                 } else {
@@ -342,25 +338,6 @@ public final class AntiEntropy implements MemberTable.Listener {
             private void ended(@Nullable String failure) {
                 metrics.pushPullEnded(loop.nanoTime() - startedAt);
                 done.accept(failure);
-            }
-        });
-    }
-
-    /** Whether a first state has a suspect, or an earlier run of this node at another address. Then others may be restarting as well. */
-    private boolean isInFlux(PushPull theirs) {
-        Address here = table.self().address();
-        return exchangesEarly()
-                && theirs.nodes().stream()
-                        .anyMatch(node -> node.state() == NodeState.SUSPECT
-                                || (node.name().equals(config.name())
-                                        && !node.address().equals(here)));
-    }
-
-    /** By then the seed has settled the {@code Claims} that were open, whose gossip mostly goes to addresses that are gone. */
-    private void askAgain(InetSocketAddress seed) {
-        loop.schedule(2 * config.probing().interval().toNanos(), () -> {
-            if (started) {
-                exchange(seed, false, ignored -> {});
             }
         });
     }
