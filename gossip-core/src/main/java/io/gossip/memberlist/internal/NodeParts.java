@@ -166,7 +166,7 @@ public final class NodeParts implements Transport.Handler, MemberlistLayer {
         this.rollCall = new RollCall(
                 config, loop, table, helpers, pendingAcks, sender, this::streamClient, tcp, this::keyIsNew);
         this.hearsay = new Hearsay(config, loop, table, rollCall);
-        this.absence = new Absence(config, loop, table, rollCall, news, this::exchange, this::askSeeds);
+        this.absence = new Absence(config, loop, table, rollCall, news, this::exchange);
         Admission admission = new Admission(application, table, config.name());
         Claims claims = new Claims(config, loop, table, sender, rollCall, application, warnings);
         SecondOpinion secondOpinion = new SecondOpinion(config, table, health, pendingAcks, sender);
@@ -419,10 +419,6 @@ public final class NodeParts implements Transport.Handler, MemberlistLayer {
 
     private boolean mayRefute() {
         return reachability.accused();
-    }
-
-    private void askSeeds() {
-        rejoiner.askSeedsAnyway();
     }
 
     private void exchange(InetSocketAddress member, Consumer<@Nullable String> done) {

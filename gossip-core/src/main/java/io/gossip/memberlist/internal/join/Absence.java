@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Every member is pinged about once in each probe interval. A node that gets no pings is paused or cut off, or the others have forgotten
  * it; the last is the only sign of a suspended host whose clocks stood still. It has missed news, so it exchanges states with the first
- * member that answers. Its regular exchange would come too late, and mostly go to members that are gone. If none answers, it asks the seeds.
+ * member that answers. Its regular exchange would come too late, and mostly go to members that are gone.
  *
  * <p>After a longer absence the others no longer remember which nodes have left, and would believe what this node says about them. Until it
  * is up to date, it is {@linkplain #isOutOfDate out of date}, and its state lists only the members that have answered since.
@@ -42,7 +42,6 @@ public final class Absence {
     private final RollCall rollCall;
     private final BroadcastQueue news;
     private final BiConsumer<InetSocketAddress, Consumer<@Nullable String>> exchange;
-    private final Runnable askSeeds;
     private final long intervalNanos;
 
     /** The members that have answered while this node is out of date. */
@@ -56,7 +55,6 @@ public final class Absence {
     private boolean away;
     private boolean outOfDate;
     private boolean exchanging;
-    private boolean searched;
     private @Nullable Timer next;
 
     /**
@@ -71,15 +69,13 @@ public final class Absence {
             MemberTable table,
             RollCall rollCall,
             BroadcastQueue news,
-            BiConsumer<InetSocketAddress, Consumer<@Nullable String>> exchange,
-            Runnable askSeeds) {
+            BiConsumer<InetSocketAddress, Consumer<@Nullable String>> exchange) {
         this.config = config;
         this.loop = loop;
         this.table = table;
         this.rollCall = rollCall;
         this.news = news;
         this.exchange = exchange;
-        this.askSeeds = askSeeds;
         this.intervalNanos = config.probing().interval().toNanos();
     }
 
@@ -198,12 +194,8 @@ public final class Absence {
         if (!away) {
             outOfDate &= loop.nanoTime() - informedAt < SEARCH_INTERVALS * intervalNanos;
         } else if (!exchanging) {
-            if (searched) {
-                askSeeds.run();
-            }
             table.selectAlive(CALLED_AT_ONCE, any -> true).forEach(this::call);
         }
-        searched = away;
     }
 
     private void call(MemberEntry member) {

@@ -23,7 +23,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
@@ -57,9 +56,6 @@ public final class Rejoiner implements MemberTable.Listener {
 
     /** A node that is alone tries this many lost members at once. */
     private static final int LOST_AT_ONCE = 3;
-
-    /** A node that was away asks this many addresses of each seed. */
-    private static final int ADDRESSES_AFTER_ABSENCE = 3;
 
     /** With this many, no node of a large cluster searches in about one round of 3,000. */
     private static final int SEARCHERS = 8;
@@ -237,16 +233,6 @@ public final class Rejoiner implements MemberTable.Listener {
         });
     }
 
-    /** Contacts a few addresses of each seed even if members are listed there, because this node's members may all have been replaced. */
-    public void askSeedsAnyway() {
-        for (SeedAddress seed : seeds) {
-            AtomicInteger asked = new AtomicInteger();
-            attemptSeed(
-                    seed,
-                    address -> !started || own.test(address) || asked.incrementAndGet() > ADDRESSES_AFTER_ABSENCE);
-        }
-    }
-
     @Override
     public void joined(MemberEntry entry) {
         dismiss(entry.name);
@@ -288,7 +274,7 @@ public final class Rejoiner implements MemberTable.Listener {
         pauses.roundBegins(delays.isHasty());
         lonely = alone();
         if (random.nextInt(Math.max(1, table.memberCount())) < SEARCHERS) {
-            seeds.forEach(seed -> attemptSeed(seed, address -> pauses.isPaused(address) || needless(address)));
+            seeds.forEach(this::attemptSeed);
             lost.oneSplitOff(random).forEach(this::attemptLost);
         }
         if (lonely) {
@@ -316,13 +302,14 @@ public final class Rejoiner implements MemberTable.Listener {
     }
 
     /** The name is resolved again while an earlier attempt still waits for an address, which may be out of date. */
-    private void attemptSeed(SeedAddress seed, Predicate<InetSocketAddress> skipped) {
+    private void attemptSeed(SeedAddress seed) {
         if (underWay.stream().noneMatch(other -> other.isSeed && other.where.equals(seed) && !other.resolved)) {
             Attempt attempt = new Attempt(seed, true);
             attempt.start(
                     address -> {
                         attempt.resolved = true;
-                        return skipped.test(address)
+                        return pauses.isPaused(address)
+                                || needless(address)
                                 || contacted.contains(address)
                                 || contacted.size() >= MAX_CONTACTED;
                     },

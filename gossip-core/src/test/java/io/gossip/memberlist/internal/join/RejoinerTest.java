@@ -79,16 +79,6 @@ class RejoinerTest {
     }
 
     @Test
-    void aNodeThatWasAwayAsksASeedAtTheAddressOfAMember() {
-        Peer b = rig.peer("b").answersStreams(request -> view());
-        Rejoiner rejoiner = start("10.0.0.2");
-        rig.time.runUntilIdle();
-        rig.virtualLoop.run(rejoiner::askSeedsAnyway);
-        rig.time.runUntilIdle();
-        assertThat(b.requests).hasSize(1);
-    }
-
-    @Test
     void aNewAddressOfASeedIsTriedWhileTheOldOneDoesNotAnswer() {
         Peer stale = rig.stranger("c").hangsOnStreams();
         cluster("b", "b");
