@@ -247,7 +247,7 @@ public final class NodeParts implements Transport.Handler, MemberlistLayer {
         this.relocation = new Relocation(config, loop, environment.ownAddress(), table, own, reachability);
         this.joiner = new Joiner(
                 environment.resolver(),
-                antiEntropy,
+                (seed, done) -> antiEntropy.exchange(seed, true, done),
                 transport.localAddress().getPort(),
                 config.admission().requireNodeNames());
         this.rejoiner = new Rejoiner(

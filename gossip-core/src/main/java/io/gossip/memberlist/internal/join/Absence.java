@@ -8,6 +8,7 @@ import io.gossip.memberlist.internal.table.MemberEntry;
 import io.gossip.memberlist.internal.table.MemberTable;
 import io.gossip.runtime.EventLoop;
 import io.gossip.runtime.Timer;
+import io.gossip.runtime.internal.Tasks;
 import java.net.InetSocketAddress;
 import java.util.HashSet;
 import java.util.List;
@@ -90,10 +91,8 @@ public final class Absence {
     }
 
     public void stop() {
-        if (next != null) {
-            next.cancel();
-            next = null;
-        }
+        Tasks.cancel(next);
+        next = null;
     }
 
     /** Called when another node has pinged this one. */

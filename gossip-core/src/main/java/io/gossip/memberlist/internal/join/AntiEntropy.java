@@ -291,20 +291,11 @@ public final class AntiEntropy implements MemberTable.Listener {
      * @param done receives null, or the reason for the failure
      */
     public void exchange(InetSocketAddress with, boolean join, Consumer<@Nullable String> done) {
-        pushPull(with, join, () -> {}, done);
+        exchange(with, join, () -> {}, done);
     }
 
-    /**
-     * Joins through a seed.
-     *
-     * @param mismatched called before a failure if the seed runs, but its key or certificate does not match
-     * @param done receives null, or the reason for the failure
-     */
-    void exchangeWithSeed(InetSocketAddress seed, Runnable mismatched, Consumer<@Nullable String> done) {
-        pushPull(seed, true, mismatched, done);
-    }
-
-    private void pushPull(InetSocketAddress with, boolean join, Runnable mismatched, Consumer<@Nullable String> done) {
+    /** The same; {@code mismatched} is called before a failure if the other node runs, but its key or certificate does not match. */
+    void exchange(InetSocketAddress with, boolean join, Runnable mismatched, Consumer<@Nullable String> done) {
         metrics.streamConnected();
         long startedAt = loop.nanoTime();
         long timeout = config.streams().timeout().toNanos();

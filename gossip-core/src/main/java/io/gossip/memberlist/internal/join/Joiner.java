@@ -42,10 +42,6 @@ public final class Joiner {
     private final int defaultPort;
     private final boolean requireNodeNames;
 
-    public Joiner(Resolver resolver, AntiEntropy antiEntropy, int defaultPort, boolean requireNodeNames) {
-        this(resolver, (address, done) -> antiEntropy.exchange(address, true, done), defaultPort, requireNodeNames);
-    }
-
     public Joiner(Resolver resolver, Exchange exchange, int defaultPort, boolean requireNodeNames) {
         this.resolver = resolver;
         this.exchange = exchange;

@@ -9,6 +9,7 @@ import io.gossip.memberlist.internal.table.MemberEntry;
 import io.gossip.memberlist.internal.table.MemberTable;
 import io.gossip.runtime.EventLoop;
 import io.gossip.runtime.Timer;
+import io.gossip.runtime.internal.Tasks;
 import io.gossip.wire.Address;
 import io.gossip.wire.Message.Ack;
 import io.gossip.wire.Message.IndirectPing;
@@ -139,10 +140,7 @@ public final class Reachability implements PendingAcks.Listener, MemberTable.Lis
     public void stop() {
         pendingAcks.remove(number);
         asking = false;
-        if (next != null) {
-            next.cancel();
-            next = null;
-        }
+        Tasks.cancel(next);
         withdrawn = false;
         reports = 0;
     }

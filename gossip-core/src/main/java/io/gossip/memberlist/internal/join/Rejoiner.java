@@ -1,6 +1,5 @@
 package io.gossip.memberlist.internal.join;
 
-import io.gossip.memberlist.JoinResult;
 import io.gossip.memberlist.MemberlistConfig;
 import io.gossip.memberlist.Refinement;
 import io.gossip.memberlist.RejoinConfig;
@@ -84,8 +83,17 @@ public final class Rejoiner implements MemberTable.Listener {
 
     private final long intervalNanos;
     private final long streamTimeoutNanos;
-    private final Set<Attempt> underWay = new HashSet<>();
-    private final Set<Attempt> firstAttempts = new HashSet<>();
+
+    /** A token for each attempt that has not ended. */
+    private final Set<Object> underWay = new HashSet<>();
+
+    private final Set<Object> firstAttempts = new HashSet<>();
+
+    /** The seeds whose names are being resolved. */
+    private final Set<SeedAddress> resolving = new HashSet<>();
+
+    /** The addresses at which a lost member is being looked for. */
+    private final Set<String> searched = new HashSet<>();
 
     /** The addresses of seeds with which an exchange is running. */
     private final Set<InetSocketAddress> contacted = new HashSet<>();
@@ -303,92 +311,75 @@ public final class Rejoiner implements MemberTable.Listener {
 
     /** The name is resolved again while an earlier attempt still waits for an address, which may be out of date. */
     private void attemptSeed(SeedAddress seed) {
-        if (underWay.stream().noneMatch(other -> other.isSeed && other.where.equals(seed) && !other.resolved)) {
-            Attempt attempt = new Attempt(seed, true);
-            attempt.start(
-                    address -> {
-                        attempt.resolved = true;
-                        return pauses.isPaused(address)
-                                || needless(address)
-                                || contacted.contains(address)
-                                || contacted.size() >= MAX_CONTACTED;
-                    },
-                    this::exchangeWithSeed);
+        if (!resolving.add(seed)) {
+            return;
         }
+        Predicate<InetSocketAddress> skipped = address -> {
+            resolving.remove(seed);
+            boolean busy = contacted.contains(address) || contacted.size() >= MAX_CONTACTED;
+            return pauses.isPaused(address) || needless(address) || busy;
+        };
+        attempt(seed, skipped, this::exchangeWithSeed, failures -> {
+            resolving.remove(seed);
+            if (started && alone() && !failures.isEmpty()) { // there is none if the seed is this node itself
+                isolation.failed(seed, failures.get(0), delays.hasWaited());
+            }
+        });
     }
 
     /** A node in a hurry gives up after one delay, because a connection that began during a split may not notice its end. */
     private void attemptLost(SeedAddress member) {
-        if (underWay.stream().noneMatch(other -> !other.isSeed && other.isAt(member))) {
-            long timeoutNanos = delays.hasten(streamTimeoutNanos);
-            String name = String.valueOf(member.name());
-            new Attempt(member, false)
-                    .start(
-                            this::needless,
-                            (found, ended) -> antiEntropy.exchangeWithLost(
-                                    name, found, timeoutNanos, () -> replaced(member), ended));
+        String address = member.host() + " " + member.port();
+        long timeoutNanos = delays.hasten(streamTimeoutNanos);
+        Joiner.Exchange exchange = (found, ended) -> antiEntropy.exchangeWithLost(
+                String.valueOf(member.name()), found, timeoutNanos, () -> replaced(member), ended);
+        if (searched.add(address)) {
+            attempt(member, this::needless, exchange, failures -> searched.remove(address));
         }
     }
 
     /** Contacts one seed or lost member. An address that does not answer delays no other attempt. */
-    private final class Attempt {
-
-        final SeedAddress where;
-        final boolean isSeed;
-        boolean resolved;
-
-        Attempt(SeedAddress where, boolean isSeed) {
-            this.where = where;
-            this.isSeed = isSeed;
-        }
-
-        boolean isAt(SeedAddress other) {
-            return where.host().equals(other.host()) && where.port() == other.port();
-        }
-
-        void start(Predicate<InetSocketAddress> skipped, Joiner.Exchange exchange) {
-            underWay.add(this);
-            joiner.join(List.of(where), skipped, exchange, this::ended);
-        }
-
-        private void ended(JoinResult result) {
-            underWay.remove(this);
-            if (firstAttempts.remove(this)) {
+    private void attempt(
+            SeedAddress where,
+            Predicate<InetSocketAddress> skipped,
+            Joiner.Exchange exchange,
+            Consumer<List<String>> ended) {
+        Object attempt = new Object();
+        underWay.add(attempt);
+        joiner.join(List.of(where), skipped, exchange, result -> {
+            underWay.remove(attempt);
+            if (firstAttempts.remove(attempt)) {
                 firstFailures.addAll(result.failures());
                 if (!isJoining()) {
                     afterFirstAttempts.accept(List.copyOf(firstFailures));
                     firstFailures.clear();
                 }
             }
-            if (started) {
-                tried(where, isSeed, result);
+            log.debug("Tried {}: {} answered, {}", where, result.contacted(), result.failures());
+            ended.accept(result.failures());
+            if (started && lonely && result.contacted() > 0 && !alone()) {
+                log.info("Joined a cluster of {} nodes through {}", table.memberCount(), where);
+                lonely = false;
+                joined.run();
             }
-        }
+        });
     }
 
     private void exchangeWithSeed(InetSocketAddress seed, Consumer<@Nullable String> done) {
         AtomicBoolean mismatched = new AtomicBoolean();
         contacted.add(seed);
-        antiEntropy.exchangeWithSeed(seed, () -> mismatched.set(true), failure -> {
+        antiEntropy.exchange(seed, true, () -> mismatched.set(true), failure -> {
             contacted.remove(seed);
             if (!alone() && !needless(seed)) {
-                pause(seed, failure == null);
+                // Young nodes ask again sooner: the seed may start later, or a load balancer may have paired them off.
+                long roundNanos = delays.shortened(Math.min(intervalNanos, loop.nanoTime() - startedAtNanos));
+                pauses.tried(seed, failure == null, lost.areSplitOff(), roundNanos);
             }
             if (failure != null && mismatched.get() && started && alone() && delays.hasWaited()) {
                 isolation.rejectedBy(seed, failure);
             }
             done.accept(failure);
         });
-    }
-
-    /** Young nodes ask again sooner: the seed may start later, or a load balancer may have paired them off into several clusters. */
-    private void pause(InetSocketAddress seed, boolean answered) {
-        long roundNanos = delays.shortened(Math.min(intervalNanos, loop.nanoTime() - startedAtNanos));
-        if (answered) {
-            pauses.answered(seed, roundNanos);
-        } else if (!lost.areSplitOff()) {
-            pauses.failed(seed, roundNanos);
-        }
     }
 
     private void replaced(SeedAddress member) {
@@ -402,18 +393,5 @@ public final class Rejoiner implements MemberTable.Listener {
      */
     private boolean needless(InetSocketAddress address) {
         return !started || own.test(address) || table.memberAt(address) != null;
-    }
-
-    private void tried(SeedAddress where, boolean isSeed, JoinResult result) {
-        if (lonely && result.contacted() > 0 && !alone()) {
-            log.info("Joined a cluster of {} nodes through {}", table.memberCount(), where);
-            lonely = false;
-            joined.run();
-            return;
-        }
-        log.debug("Tried {}: {} answered, {}", where, result.contacted(), result.failures());
-        if (isSeed && alone() && !result.failures().isEmpty()) { // there is none if the seed is this node itself
-            isolation.failed(where, result.failures().get(0), delays.hasWaited());
-        }
     }
 }

@@ -58,13 +58,11 @@ final class SeedPauses {
         return wasSeed;
     }
 
-    /** Called when a seed has answered, and there is still no member at its address. */
-    void answered(InetSocketAddress seed, long roundNanos) {
-        pausedUntil.put(seed, loop.nanoTime() + roundNanos * table.memberCount());
-    }
-
-    void failed(InetSocketAddress seed, long roundNanos) {
-        if (!vacated.contains(seed)) {
+    /** Called when there is still no member at the address of a seed after an attempt. */
+    void tried(InetSocketAddress seed, boolean answered, boolean isSplit, long roundNanos) {
+        if (answered) {
+            pausedUntil.put(seed, loop.nanoTime() + roundNanos * table.memberCount());
+        } else if (!isSplit && !vacated.contains(seed)) {
             pausedUntil.put(seed, loop.nanoTime() + roundNanos * Math.max(1, table.memberCount() - 2) / 2);
         }
     }

@@ -229,17 +229,10 @@ public final class Probe implements PendingAcks.Listener, Transport.SendListener
         return new Inspection.OpenProbe(target.name, sequence, startedAt, intervalNanos);
     }
 
-    /** Ends the probe without a result and without calling {@code done}, because the node shuts down. */
-    void cancel() {
-        if (!finished) {
-            conclude();
-        }
-    }
-
     /** Ends the probe without a result. */
     void inconclusive() {
         if (!finished) {
-            conclude();
+            cancel();
             done.accept(this);
         }
     }
@@ -389,11 +382,12 @@ public final class Probe implements PendingAcks.Listener, Transport.SendListener
     private void finish() {
         tools.metrics().probeEnded(loop().nanoTime() - begunAt);
         tools.health().probed(!othersAsked);
-        conclude();
+        cancel();
         done.accept(this);
     }
 
-    private void conclude() {
+    /** Ends the probe without calling {@code done}. */
+    void cancel() {
         finished = true;
         tools.pendingAcks().remove(sequence);
         inquiry.end();

@@ -40,10 +40,8 @@ public final class Helpers {
      * members have died, it is a survivor that random choices would miss.
      */
     public List<MemberEntry> further(int count, String target, Set<MemberEntry> asked) {
-        return choose(
-                count,
-                pinger == null ? List.of() : List.of(pinger),
-                entry -> !entry.name.equals(target) && !asked.contains(entry));
+        List<MemberEntry> survivor = pinger == null ? List.of() : List.of(pinger);
+        return choose(count, survivor, entry -> !entry.name.equals(target) && !asked.contains(entry));
     }
 
     private List<MemberEntry> choose(int count, List<MemberEntry> preferred, Predicate<MemberEntry> eligible) {

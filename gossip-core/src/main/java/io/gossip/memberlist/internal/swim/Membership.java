@@ -23,6 +23,7 @@ import io.gossip.wire.Message.Suspect;
 import io.gossip.wire.NodeState;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BiConsumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -343,25 +344,24 @@ public final class Membership {
     private void expectFewerConfirmations() {
         int alive = table.count(NodeState.ALIVE) + 1; // and the suspect itself
         int expected = Suspicion.expectedConfirmations(config.suspicion(), alive);
-        if (expected == config.suspicion().confirmations()) {
-            return; // saves time when a partition makes many nodes fail at once
+        if (expected
+                < config.suspicion().confirmations()) { // saves time when a partition makes many nodes fail at once
+            forEachSuspicion((entry, suspicion) -> suspicion.expectAtMost(expected));
         }
+    }
+
+    private void forEachSuspicion(BiConsumer<MemberEntry, Suspicion> action) {
         for (MemberEntry entry : table.entries()) {
             Suspicion suspicion = entry.suspicion();
             if (suspicion != null) {
-                suspicion.expectAtMost(expected);
+                action.accept(entry, suspicion);
             }
         }
     }
 
     /** Extends all suspicions by the time in which this node could not receive a refutation. */
     public void extendSuspicions(long nanos) {
-        for (MemberEntry entry : table.entries()) {
-            Suspicion suspicion = entry.suspicion();
-            if (suspicion != null) {
-                suspicion.extend(nanos);
-            }
-        }
+        forEachSuspicion((entry, suspicion) -> suspicion.extend(nanos));
     }
 
     /** Cancels all timers, because this node shuts down. */
@@ -376,12 +376,7 @@ public final class Membership {
             return List.of();
         }
         List<Inspection.RunningSuspicion> running = new ArrayList<>();
-        for (MemberEntry entry : table.entries()) {
-            Suspicion suspicion = entry.suspicion();
-            if (suspicion != null) {
-                running.add(suspicion.inspect(entry.name, admission.isOpen(entry.name)));
-            }
-        }
+        forEachSuspicion((entry, it) -> running.add(it.inspect(entry.name, admission.isOpen(entry.name))));
         return running;
     }
 

@@ -193,7 +193,7 @@ public final class RollCall {
         }
 
         private void await(long nanos, Runnable then) {
-            cancelTimer();
+            Tasks.cancel(timer);
             waitsSince = loop.nanoTime();
             waitNanos = nanos;
             timer = loop.schedule(nanos, then);
@@ -213,14 +213,10 @@ public final class RollCall {
         }
 
         void close() {
-            cancelTimer();
+            Tasks.cancel(timer);
             open.remove(this);
             calls.remove(callee);
             pendingAcks.remove(sequence);
-        }
-
-        private void cancelTimer() {
-            Tasks.cancel(timer);
         }
 
         OpenProbe inspect() {

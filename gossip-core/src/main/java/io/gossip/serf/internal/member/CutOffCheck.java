@@ -164,7 +164,7 @@ public final class CutOffCheck {
         long now = loop.nanoTime();
         long lastAnswer = kept.isEmpty() ? startedAtNanos : keptAnsweredAtNanos;
         for (MemberRow row : failed) {
-            lastAnswer = later(lastAnswer, row.answeredAtNanos);
+            lastAnswer += Math.max(0, row.answeredAtNanos - lastAnswer);
         }
         long earliestFailure = lastAnswer + fastestFailureNanos;
         List<MemberRow> together = failed.stream()
@@ -187,10 +187,6 @@ public final class CutOffCheck {
 
     private void forgetOldFailures() {
         failed.removeIf(row -> loop.nanoTime() - row.goneAtNanos >= TOGETHER_NANOS);
-    }
-
-    private static long later(long one, long other) {
-        return one - other > 0 ? one : other;
     }
 
     /**

@@ -381,7 +381,7 @@ class RejoinerTest {
                     attempts.add(new Attempt(millis(), host));
                     rig.net.resolver().resolve(host, callback);
                 },
-                rig.antiEntropy,
+                (seed, done) -> rig.antiEntropy.exchange(seed, true, done),
                 7946,
                 false);
         Rejoiner rejoiner = new Rejoiner(
