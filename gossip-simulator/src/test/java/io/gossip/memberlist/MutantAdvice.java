@@ -10,6 +10,7 @@ import io.gossip.memberlist.internal.table.MemberEntry;
 import io.gossip.memberlist.internal.table.MemberTable;
 import io.gossip.memberlist.internal.table.Suspicion;
 import io.gossip.wire.Bytes;
+import io.gossip.wire.Message;
 import io.gossip.wire.Message.Alive;
 import io.gossip.wire.Message.Dead;
 import io.gossip.wire.Message.Ping;
@@ -217,6 +218,32 @@ public final class MutantAdvice {
             if (told) {
                 sender.sendAlone(List.of(accused.announcement()), source, accused.versions(), PacketSender.NO_LISTENER);
             }
+        }
+    }
+
+    /** S16: repeats what it tells the node of an announcement. */
+    public static final class Repetitive {
+        @Advice.OnMethodExit
+        static void exit(
+                @Advice.Argument(0) Message.Alive claim,
+                @Advice.Argument(1) Message message,
+                @Advice.FieldValue("sender") PacketSender sender) {
+            for (int i = 0; i < 20; i++) {
+                sender.sendAlone(
+                        List.of(message), claim.address().socketAddress(), claim.versions(), PacketSender.NO_LISTENER);
+            }
+        }
+    }
+
+    /** S21: waits for one more answer until the probe ends. */
+    public static final class Expectant {
+        public static final PendingAcks.Listener IGNORED = ack -> {};
+
+        @Advice.OnMethodExit
+        static void exit(@Advice.FieldValue("tools") Probe.Tools tools, @Advice.FieldValue("pings") List<Long> pings) {
+            long number = tools.pendingAcks().newNumber();
+            pings.add(number);
+            tools.pendingAcks().register(number, IGNORED);
         }
     }
 

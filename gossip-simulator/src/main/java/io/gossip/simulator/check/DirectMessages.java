@@ -38,6 +38,9 @@ final class DirectMessages {
 
     private final Set<Mail> objectedTo = new HashSet<>();
 
+    /** What the process has told nodes in this step because of a claim or a dispute. */
+    private final Set<Told> settled = new HashSet<>();
+
     /** When the suspicion ends about which the process asked last. */
     private final Map<Question, Long> asked = new HashMap<>();
 
@@ -57,6 +60,7 @@ final class DirectMessages {
     void stepped() {
         corrected.clear();
         objectedTo.clear();
+        settled.clear();
     }
 
     /** Another node with this name may be suspected at the same incarnation. */
@@ -101,7 +105,16 @@ final class DirectMessages {
                 && !owner.node().address().socketAddress().equals(mail.packet().to())
                 && before != null
                 && before.probesOutOfTurn().stream()
-                        .anyMatch(ping -> ping.node().equals(objection.node()));
+                        .anyMatch(ping -> ping.node().equals(objection.node()) && hasEnded(ping))
+                && isFirstInStep(mail, objection);
+    }
+
+    private boolean hasEnded(Inspection.OpenProbe ping) {
+        return witness.life().node().inspect().probes().stream().noneMatch(open -> open.sequence() == ping.sequence());
+    }
+
+    private boolean isFirstInStep(Mail mail, Message message) {
+        return settled.add(new Told(mail.packet().to(), message));
     }
 
     /** A process announces itself to a node to which it has just given the name of another. */
@@ -113,15 +126,21 @@ final class DirectMessages {
                                         .address()
                                         .socketAddress()
                                         .equals(mail.packet().to()))
+                && isFirstInStep(mail, own)
                 && counted("announcement sent to a successor");
     }
 
-    /** A node that has used an incarnation twice, in different runs, is shown what this process knows of it. */
+    /**
+     * A node that has used an incarnation twice, in different runs, is shown what this process knows of it, once for each state that
+     * differs. States travel over streams, whose content the checker does not see, so the true bound that it can check is once for each
+     * step.
+     */
     private boolean isDisputed(Mail mail, Alive known) {
         Subject subject = subjects.apply(known.node());
         return known.address().socketAddress().equals(mail.packet().to())
                 && subject != null
-                && subject.usedTwice(known.incarnation());
+                && subject.usedTwice(known.incarnation())
+                && isFirstInStep(mail, known);
     }
 
     /** In a large cluster, a process sends each of its own suspicions and refutations once to each member. */

@@ -2,6 +2,7 @@ package io.gossip.simulator.check;
 
 import io.gossip.memberlist.Inspection;
 import io.gossip.memberlist.Inspection.OpenProbe;
+import io.gossip.memberlist.Refinement;
 import io.gossip.wire.Message;
 import io.gossip.wire.Message.Ack;
 import io.gossip.wire.Message.IndirectPing;
@@ -9,8 +10,10 @@ import io.gossip.wire.Message.Nack;
 import io.gossip.wire.Message.Ping;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -19,15 +22,18 @@ final class ProbeRules extends Rules {
 
     private static final long ROUNDING = 1_000_000;
 
-    /** A probe pings its helpers: in three doubling rounds after its timeout, and in five after a refusal. */
-    private static final int HELPERS_PER_CHECK = 7 + 31;
-
     private final Lateness probes = new Lateness(witness, Lateness::sending);
     private final Lateness pings = new Lateness(witness, Lateness::working);
     private final Lateness nextProbe = new Lateness(witness, Lateness::working);
 
     /** When the open pings for others were requested. */
     private final Deque<Long> requests = new ArrayDeque<>();
+
+    /** How many requests to helpers were sent for each open probe, by its number. */
+    private final Map<Long, Integer> helpersAsked = new HashMap<>();
+
+    /** The probes that were open while the process could not send. Their requests may not have been seen. */
+    private final Set<Long> unseen = new HashSet<>();
 
     /** The acks sent in this step. */
     private final Set<Long> acked = new HashSet<>();
@@ -44,6 +50,8 @@ final class ProbeRules extends Rules {
         for (Message message : mail.messages()) {
             if (message instanceof Ack ack) {
                 acked.add(ack.sequence());
+            } else if (message instanceof IndirectPing request) {
+                helpersAsked.merge(request.sequence(), 1, Integer::sum);
             }
         }
     }
@@ -52,6 +60,7 @@ final class ProbeRules extends Rules {
     void stepped(Step step) {
         ignoresUselessAnswers(step);
         hasPlausibleHealth(step);
+        waitsForItsPings(step.after());
         endsProbes(step.after());
         endsPingsForOthers(step.after());
         callsNoUserCode();
@@ -105,13 +114,27 @@ final class ProbeRules extends Rules {
         }
     }
 
-    private void endsProbes(Inspection now) {
-        List<OpenProbe> open = now.probes();
-        int waiting = now.indirectPings() + open.size() + (now.inDoubt() ? 1 : 0);
-        int helpers = open.size() * HELPERS_PER_CHECK * config().probing().indirectChecks();
-        if (now.pendingAnswers() < waiting || now.pendingAnswers() > waiting + helpers) {
+    /** A probe waits for the answer to its own ping, and to the one that comes with each of its requests to a helper. */
+    private void waitsForItsPings(Inspection now) {
+        int waiting = now.indirectPings() + (now.inDoubt() ? 1 : 0);
+        Set<Long> open = new HashSet<>();
+        for (OpenProbe probe : now.probes()) {
+            open.add(probe.sequence());
+            boolean pingsHelpers = isWhole(probe) && config().has(Refinement.REFUSAL);
+            waiting += 1 + (pingsHelpers ? helpersAsked.getOrDefault(probe.sequence(), 0) : 0);
+        }
+        helpersAsked.keySet().retainAll(open);
+        unseen.retainAll(open);
+        if (!witness.life().transport().canSend()) {
+            unseen.addAll(open);
+        }
+        if (now.pendingAnswers() < waiting || (now.pendingAnswers() > waiting && unseen.isEmpty())) {
             violated(Safety.S21, "it waits for " + now.pendingAnswers() + " answers instead of " + waiting);
         }
+    }
+
+    private void endsProbes(Inspection now) {
+        List<OpenProbe> open = now.probes();
         if (now.probesOutOfTurn().size() > 1 && probesAMemberTwice(now.probesOutOfTurn())) {
             violated(Safety.S21, "it probes a member twice out of turn: " + open);
         }
@@ -127,11 +150,14 @@ final class ProbeRules extends Rules {
         }
     }
 
-    /** The short pings of a search for failed members do not count. */
     private boolean probesAMemberTwice(List<OpenProbe> outOfTurn) {
-        long interval = config().probing().interval().toNanos();
         Set<String> members = new HashSet<>();
-        return outOfTurn.stream().anyMatch(probe -> probe.intervalNanos() >= interval && !members.add(probe.node()));
+        return outOfTurn.stream().anyMatch(probe -> isWhole(probe) && !members.add(probe.node()));
+    }
+
+    /** The pings of a roll call, or of a search for failed members, are shorter than a probe. */
+    private boolean isWhole(OpenProbe probe) {
+        return probe.intervalNanos() >= config().probing().interval().toNanos();
     }
 
     /** There are no more open pings than requests during the time that one may take. */

@@ -38,7 +38,7 @@ public enum Safety {
     S14("the health score stays within its bounds, and stretches the probe interval"),
     /** Packet size. */
     S15("packets are no longer than set"),
-    /** Retransmissions. */
+    /** Retransmissions. News for a single node does not count, but may be sent just once for each of its reasons. */
     S16("news is sent no more often than the limit, and never after newer news"),
     /** Memory. */
     S17("tables, queues and streams have bounds"),
@@ -48,7 +48,10 @@ public enum Safety {
     S19("a member that left is never reported as failed"),
     /** Names. */
     S20("no node takes over the name of a member that answers"),
-    /** Open probes. */
+    /**
+     * Open probes. A node waits for exactly the answers to the pings of its open probes. It may wait for more during a probe in which it
+     * could not send, because the checker counts pings on the network.
+     */
     S21("a node has one open probe at a time, beside those that failed calls and mass failures cause, and each ends"),
     /** Determinism. */
     S22("the same seed gives the same run", "checked by the build, which runs seeds twice"),

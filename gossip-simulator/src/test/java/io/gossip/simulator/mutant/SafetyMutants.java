@@ -212,6 +212,12 @@ final class SafetyMutants {
                         3),
                 new Mutant(
                         "S16",
+                        "a node that claims a name is told everything again and again",
+                        weave("Claims.tell", MutantAdvice.Repetitive.class),
+                        "nodes 8" + LAN + "crash 30% silent moved at 2s for 1s",
+                        1),
+                new Mutant(
+                        "S16",
                         "broadcasts are sent without end",
                         weave("BroadcastQueue.take", MutantAdvice.Endless.class),
                         "nodes 8" + LAN + "broadcast 1 3 100 at 1s",
@@ -301,6 +307,12 @@ final class SafetyMutants {
                         "pings are waited for without end",
                         replace("PendingAcks.remove", StubMethod.INSTANCE),
                         "nodes 5" + LAN,
+                        1),
+                new Mutant(
+                        "S21",
+                        "each request to a helper leaves a ping that was never sent",
+                        weave("Inquiry.ask", MutantAdvice.Expectant.class),
+                        "nodes 8" + CUTS,
                         1),
                 new Mutant(
                         "S21",
