@@ -17,6 +17,7 @@ import io.gossip.testing.FreePorts;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.io.PrintStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -27,6 +28,8 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.KeyStore;
+import java.security.cert.Certificate;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -37,6 +40,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import javax.net.ssl.SSLSocket;
 import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -46,6 +50,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.logging.LogLevel;
 import org.springframework.boot.logging.LoggingSystem;
 import org.springframework.boot.ssl.SslBundles;
@@ -256,6 +261,41 @@ class SeveralClustersIT {
                                 "--spring.ssl.bundle.pem.ours.keystore.verify-keys=true",
                                 "--spring.ssl.bundle.pem.ours.keystore.private-key=file:" + folder.resolve(file))))
                 .withStackTraceContaining(reason);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"first", "second"})
+    void anExporterObeysTheAliasAndTheOptionsOfItsBundle(String alias) throws Exception {
+        Authority authority = new Authority("regions");
+        Files.writeString(folder.resolve("ca.crt"), authority.pem());
+        KeyStore keys = KeyStore.getInstance("PKCS12");
+        keys.load(null, null);
+        for (String name : List.of("first", "second")) {
+            Authority.Identity one = authority.issueFor(Authority.newKeys("EC", 256), "localhost");
+            keys.setKeyEntry(name, one.key(), "sesame".toCharArray(), new Certificate[] {one.certificate()});
+        }
+        try (OutputStream out = Files.newOutputStream(folder.resolve("two.p12"))) {
+            keys.store(out, "sesame".toCharArray());
+        }
+        String cipher = "TLS_ECDHE_ECDSA_WITH_AES_128_GCM_SHA256";
+        SslBundles bundles = agent(
+                        "west",
+                        exports(0, "billing"),
+                        List.of(
+                                "agent.export.ssl-bundle=two",
+                                "agent.export.password=sesame",
+                                "--spring.ssl.bundle.jks.two.keystore.location=file:" + folder.resolve("two.p12"),
+                                "--spring.ssl.bundle.jks.two.keystore.password=sesame",
+                                "--spring.ssl.bundle.jks.two.key.alias=" + alias,
+                                "--spring.ssl.bundle.jks.two.options.enabled-protocols=TLSv1.2",
+                                "--spring.ssl.bundle.jks.two.options.ciphers=UNKNOWN," + cipher))
+                .getBean(SslBundles.class);
+
+        try (SSLSocket socket = (SSLSocket)
+                bundles.getBundle("trust").createSslContext().getSocketFactory().createSocket("127.0.0.1", ports)) {
+            assertThat(socket.getSession().getPeerCertificates()[0]).isEqualTo(keys.getCertificate(alias));
+            assertThat(socket.getSession().getCipherSuite()).isEqualTo(cipher);
+        }
     }
 
     @Test

@@ -16,17 +16,17 @@ import javax.net.ssl.SSLSocketFactory;
  */
 final class ClosableSockets extends SSLSocketFactory {
 
-    private final SSLSocketFactory tls;
+    private final ClientTls tls;
     private final List<Socket> open = new ArrayList<>();
     private boolean closed;
 
-    ClosableSockets(SSLSocketFactory tls) {
+    ClosableSockets(ClientTls tls) {
         this.tls = tls;
     }
 
-    /** Whether this still makes sockets, and with that factory. */
-    synchronized boolean uses(SSLSocketFactory factory) {
-        return !closed && tls.equals(factory);
+    /** Whether this still makes sockets, and with these settings. */
+    synchronized boolean uses(ClientTls settings) {
+        return !closed && tls.equals(settings);
     }
 
     /** Also refuses later sockets, because a connection repeats a request that has failed. Does not block. */
@@ -49,7 +49,7 @@ final class ClosableSockets extends SSLSocketFactory {
         }
         open.removeIf(Socket::isClosed);
         open.add(plain);
-        return tls.createSocket(plain, host, port, autoClose);
+        return tls.over(plain, host, port, autoClose);
     }
 
     @Override
@@ -78,11 +78,11 @@ final class ClosableSockets extends SSLSocketFactory {
 
     @Override
     public String[] getDefaultCipherSuites() {
-        return tls.getDefaultCipherSuites();
+        return tls.factory().getDefaultCipherSuites();
     }
 
     @Override
     public String[] getSupportedCipherSuites() {
-        return tls.getSupportedCipherSuites();
+        return tls.factory().getSupportedCipherSuites();
     }
 }

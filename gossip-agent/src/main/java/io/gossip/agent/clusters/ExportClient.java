@@ -14,7 +14,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.zip.GZIPInputStream;
 import javax.net.ssl.HttpsURLConnection;
 import javax.net.ssl.SSLException;
-import javax.net.ssl.SSLSocketFactory;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.ssl.SslBundle;
 import org.springframework.boot.ssl.SslBundles;
@@ -34,7 +33,7 @@ final class ExportClient {
     record Download(@Nullable String tag, byte[] json) {}
 
     private final @Nullable String password;
-    private volatile SSLSocketFactory tls = HttpsURLConnection.getDefaultSSLSocketFactory();
+    private volatile ClientTls tls = ClientTls.ofTheJvm();
 
     /** Serves many requests, because a connection is kept alive just for the same factory. */
     private ClosableSockets sockets = new ClosableSockets(tls);
@@ -49,7 +48,7 @@ final class ExportClient {
     }
 
     private void use(SslBundle bundle) {
-        tls = bundle.createSslContext().getSocketFactory();
+        tls = ClientTls.of(bundle);
     }
 
     /**

@@ -1,0 +1,138 @@
+package io.gossip.agent.clusters;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
+
+import com.sun.net.httpserver.HttpHandler;
+import com.sun.net.httpserver.HttpsConfigurator;
+import com.sun.net.httpserver.HttpsExchange;
+import com.sun.net.httpserver.HttpsParameters;
+import com.sun.net.httpserver.HttpsServer;
+import io.gossip.testing.Authority;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.security.KeyStore;
+import java.security.cert.Certificate;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicReference;
+import javax.net.ssl.SSLParameters;
+import javax.net.ssl.SSLSession;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.boot.ssl.DefaultSslBundleRegistry;
+import org.springframework.boot.ssl.SslBundle;
+import org.springframework.boot.ssl.SslBundleKey;
+import org.springframework.boot.ssl.SslOptions;
+import org.springframework.boot.ssl.SslStoreBundle;
+
+/** The importer's requests, as a server on loopback sees them. */
+class ExportClientIT {
+
+    private static final String PASSWORD = "sesame";
+    private static final String CIPHER = "TLS_ECDHE_ECDSA_WITH_AES_128_GCM_SHA256";
+
+    private final KeyStore keys = KeyStore.getInstance("PKCS12");
+    private final KeyStore trusted = KeyStore.getInstance("PKCS12");
+    private final DefaultSslBundleRegistry bundles = new DefaultSslBundleRegistry();
+    private final List<Runnable> stops = new ArrayList<>();
+    private final AtomicReference<SSLSession> session = new AtomicReference<>();
+
+    ExportClientIT() throws Exception {}
+
+    @BeforeEach
+    void createKeys() throws Exception {
+        Authority authority = new Authority("regions");
+        keys.load(null, null);
+        for (String alias : List.of("first", "second")) {
+            Authority.Identity one = authority.issueFor(Authority.newKeys("EC", 256), "localhost");
+            keys.setKeyEntry(alias, one.key(), PASSWORD.toCharArray(), new Certificate[] {one.certificate()});
+        }
+        trusted.load(null, null);
+        trusted.setCertificateEntry("authority", authority.certificate());
+        bundles.registerBundle("own", bundle(null, SslOptions.NONE));
+    }
+
+    @AfterEach
+    void stopServers() {
+        stops.forEach(Runnable::run);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"first", "second", "SECOND"})
+    void theAliasOfTheBundleChoosesTheCertificate(String alias) throws Exception {
+        bundles.updateBundle("own", bundle(alias, SslOptions.NONE));
+
+        client().next(serve(), null);
+
+        assertThat(session.get().getPeerCertificates()[0]).isEqualTo(keys.getCertificate(alias));
+    }
+
+    @Test
+    void theOptionsOfTheBundleApplyAlsoAfterAReload() throws Exception {
+        URI url = serve();
+        bundles.updateBundle("own", bundle(null, SslOptions.of(null, Set.of("TLSv1.2", "TLSv9"))));
+        var client = client();
+        client.next(url, null);
+        assertThat(session.get().getProtocol()).isEqualTo("TLSv1.2");
+        assertThat(session.get().getCipherSuite()).isNotEqualTo(CIPHER);
+
+        bundles.updateBundle("own", bundle(null, SslOptions.of(Set.of(CIPHER, "UNKNOWN"), null)));
+        client.next(url, null);
+
+        assertThat(session.get().getCipherSuite()).isEqualTo(CIPHER);
+    }
+
+    @Test
+    void optionsThatAllowNothingDoNotFallBackOnTheDefaults() throws Exception {
+        URI url = serve();
+        bundles.updateBundle("own", bundle(null, SslOptions.of(Set.of("UNKNOWN"), null)));
+
+        assertThatIOException().isThrownBy(() -> client().next(url, null)).withMessageContaining("none of the ciphers");
+    }
+
+    private ExportClient client() {
+        return new ExportClient(new ImportSettings("west", List.of(), List.of("billing"), "own", null), bundles);
+    }
+
+    private SslBundle bundle(@Nullable String alias, SslOptions options) {
+        return SslBundle.of(SslStoreBundle.of(keys, PASSWORD, trusted), SslBundleKey.of(null, alias), options);
+    }
+
+    private URI serve() throws IOException {
+        return serve(InetAddress.getLoopbackAddress(), exchange -> {
+            exchange.sendResponseHeaders(200, 0);
+            exchange.getResponseBody().write("{}".getBytes(UTF_8));
+        });
+    }
+
+    private URI serve(InetAddress address, HttpHandler handler) throws IOException {
+        HttpsServer server = HttpsServer.create(new InetSocketAddress(address, 0), 0);
+        server.setHttpsConfigurator(
+                new HttpsConfigurator(bundle(null, SslOptions.NONE).createSslContext()) {
+                    @Override
+                    public void configure(HttpsParameters parameters) {
+                        SSLParameters tls = getSSLContext().getDefaultSSLParameters();
+                        tls.setNeedClientAuth(true);
+                        parameters.setSSLParameters(tls);
+                    }
+                });
+        server.createContext("/", exchange -> {
+            try (exchange) {
+                session.set(((HttpsExchange) exchange).getSSLSession());
+                handler.handle(exchange);
+            }
+        });
+        server.start();
+        stops.add(() -> server.stop(0));
+        return URI.create("https://localhost:" + server.getAddress().getPort() + ExportServlet.PATH);
+    }
+}
