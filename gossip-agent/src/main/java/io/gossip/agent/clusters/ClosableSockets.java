@@ -2,26 +2,33 @@ package io.gossip.agent.clusters;
 
 import java.io.IOException;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.Socket;
+import java.net.SocketAddress;
 import java.net.SocketException;
 import java.util.ArrayList;
 import java.util.List;
 import javax.net.ssl.SSLSocketFactory;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Lets another thread end the requests of an {@code HttpsURLConnection}, by closing the sockets beneath TLS. The connection's own
  * {@code disconnect()} waits for the current read, and so for a whole TLS record.
  *
- * <p>As this factory makes no unconnected sockets, the connection opens a plain one, and passes it here. Thread-safe.
+ * <p>The connection asks for an unconnected socket, gets a plain one, connects it, and passes it here again for TLS. It would
+ * connect to the first address of the host, so that socket goes to the chosen one instead. Thread-safe.
  */
 final class ClosableSockets extends SSLSocketFactory {
 
     private final ClientTls tls;
+    private final @Nullable InetAddress address;
     private final List<Socket> open = new ArrayList<>();
     private boolean closed;
 
-    ClosableSockets(ClientTls tls) {
+    /** @param address null to leave the choice to the connection */
+    ClosableSockets(ClientTls tls, @Nullable InetAddress address) {
         this.tls = tls;
+        this.address = address;
     }
 
     /** Whether this still makes sockets, and with these settings. */
@@ -39,6 +46,17 @@ final class ClosableSockets extends SSLSocketFactory {
                 // The socket is unusable all the same.
             }
         }
+    }
+
+    @Override
+    public Socket createSocket() {
+        return new Socket() {
+            @Override
+            public void connect(SocketAddress first, int timeout) throws IOException {
+                int port = ((InetSocketAddress) first).getPort();
+                super.connect(address == null ? first : new InetSocketAddress(address, port), timeout);
+            }
+        };
     }
 
     @Override

@@ -5,10 +5,15 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.net.ConnectException;
 import java.net.HttpURLConnection;
+import java.net.InetAddress;
 import java.net.NoRouteToHostException;
+import java.net.Proxy;
+import java.net.ProxySelector;
 import java.net.SocketException;
 import java.net.URI;
+import java.net.UnknownHostException;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.zip.GZIPInputStream;
@@ -19,8 +24,8 @@ import org.springframework.boot.ssl.SslBundle;
 import org.springframework.boot.ssl.SslBundles;
 import org.springframework.http.HttpHeaders;
 
-/** Asks an {@link ExportServlet} for its next version. Used by one thread. */
-final class ExportClient {
+/** Reaches the {@link ExportServlet}s of one import. Thread-safe. */
+final class ExportClient implements Link.Network {
 
     private static final int TIMEOUT_MILLIS =
             (int) ExportServlet.LONGEST_WAIT.multipliedBy(2).toMillis();
@@ -35,9 +40,6 @@ final class ExportClient {
     private final @Nullable String password;
     private volatile ClientTls tls = ClientTls.ofTheJvm();
 
-    /** Serves many requests, because a connection is kept alive just for the same factory. */
-    private ClosableSockets sockets = new ClosableSockets(tls);
-
     ExportClient(ImportSettings settings, SslBundles bundles) {
         this.password = settings.password();
         if (!settings.bundle().isEmpty()) {
@@ -51,18 +53,36 @@ final class ExportClient {
         tls = ClientTls.of(bundle);
     }
 
-    /**
-     * Waits for the next version.
-     *
-     * @param known the tag of the version that this agent has; null to get an answer at once
-     * @return null if that version is still current
-     */
-    @Nullable
-    Download next(URI url, @Nullable String known) throws IOException {
-        if (!sockets.uses(tls)) {
-            sockets.close();
-            sockets = new ClosableSockets(tls);
+    @Override
+    public List<InetAddress> addressesOf(URI url) {
+        try {
+            // A proxy looks the name up itself, and may be the only one that can.
+            return ProxySelector.getDefault().select(url).get(0).type() == Proxy.Type.DIRECT
+                    ? List.of(InetAddress.getAllByName(url.getHost()))
+                    : List.of();
+        } catch (UnknownHostException reportedByTheRequest) {
+            return List.of();
         }
+    }
+
+    @Override
+    public Link.Requests to(URI url, @Nullable InetAddress address) {
+        return new Link.Requests() {
+            /** Serves many requests, because a connection is kept alive just for the same factory. */
+            private ClosableSockets sockets = new ClosableSockets(tls, address);
+
+            @Override
+            public @Nullable Download next(@Nullable String known) throws IOException {
+                if (!sockets.uses(tls)) {
+                    sockets.close();
+                    sockets = new ClosableSockets(tls, address);
+                }
+                return request(url, sockets, known);
+            }
+        };
+    }
+
+    private @Nullable Download request(URI url, ClosableSockets sockets, @Nullable String known) throws IOException {
         HttpsURLConnection connection = (HttpsURLConnection) url.toURL().openConnection();
         connection.setSSLSocketFactory(sockets);
         connection.setInstanceFollowRedirects(false);
@@ -77,9 +97,8 @@ final class ExportClient {
         }
         CompletableFuture<Void> end =
                 new CompletableFuture<Void>().orTimeout(LONGEST_REQUEST.toNanos(), TimeUnit.NANOSECONDS);
-        ClosableSockets used = sockets;
         var unused = end.exceptionally(late -> {
-            used.close();
+            sockets.close();
             return null;
         });
         try {

@@ -19,8 +19,8 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Turns the answer of another cluster, which may contain anything, into instances under the names that they have here. Used by
- * one thread.
+ * Turns the answer of another cluster, which may contain anything, into instances under the names that they have here. Not
+ * thread-safe.
  */
 final class ExportReader {
 

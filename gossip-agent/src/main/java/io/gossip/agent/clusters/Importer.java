@@ -7,6 +7,7 @@ import io.gossip.agent.internal.Complaints;
 import io.gossip.agent.internal.Offers;
 import io.gossip.discovery.Catalog;
 import io.gossip.discovery.internal.ProxiedInstance;
+import io.gossip.runtime.DaemonThreadFactory;
 import io.gossip.serf.Member;
 import io.gossip.spring.boot.internal.ImportedService;
 import io.micrometer.core.instrument.Counter;
@@ -19,6 +20,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.Executor;
+import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -29,7 +32,7 @@ import org.springframework.context.SmartLifecycle;
 import org.springframework.util.function.SingletonSupplier;
 
 /**
- * Offers the services of other clusters to the members of this one. Each link has a thread of its own, so a cluster that does
+ * Offers the services of other clusters to the members of this one. Each request has a thread of its own, so a cluster that does
  * not answer delays neither the start nor another import.
  */
 final class Importer implements SmartLifecycle {
@@ -38,6 +41,9 @@ final class Importer implements SmartLifecycle {
     private static final Duration BETWEEN_OFFERS = Duration.ofMillis(200);
 
     private record Import(Link link, List<ServiceCopy> copies, Counter errors) {}
+
+    /** Needs no shutdown: each request has a time limit, and idle threads end. */
+    private final Executor requests = Executors.newCachedThreadPool(new DaemonThreadFactory("gossip-request"));
 
     private final GossipNode node;
     private final Offers offers;
@@ -75,7 +81,7 @@ final class Importer implements SmartLifecycle {
                     "Cannot import all of " + service + " from " + settings.name() + ": " + reason);
         });
         Link link = new Link(
-                settings, new ExportClient(settings, bundles)::next, reader, errors::increment, System::nanoTime);
+                settings, new ExportClient(settings, bundles), reader, requests, errors::increment, System::nanoTime);
         TimeGauge.builder(
                         "gossip.import.age",
                         link,

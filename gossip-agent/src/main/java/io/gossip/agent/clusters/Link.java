@@ -4,106 +4,266 @@ import io.gossip.agent.internal.Complaints;
 import io.gossip.discovery.internal.ProxiedInstance;
 import io.gossip.runtime.Printable;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.ThreadLocalRandom;
+import java.util.Objects;
+import java.util.concurrent.Executor;
 import java.util.function.LongSupplier;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps asking one other cluster for its export. It stays with one exporter until that fails, because two of them learn of a
- * change at different times. One thread calls {@link #ask}, and any may read the result.
+ * Keeps asking one other cluster for its export. Each address of each URL counts as an exporter. The link stays with one of them
+ * until that fails, because two learn of a change at different times. Without one, it asks all at once, so that a dead one
+ * delays no other. Thread-safe; no lock is held while it waits for the network.
  */
 final class Link {
 
-    /** Long enough to wait for one frozen exporter, and to ask the next one. */
+    /** Long enough to wait for one frozen exporter, and to ask the others. */
     static final Duration STALE_AFTER = Duration.ofSeconds(10);
 
-    private static final Duration PAUSE_AFTER_FAILURE = Duration.ofSeconds(1);
+    static final Duration PAUSE = Duration.ofSeconds(1);
+
+    /** Bounds the threads and the downloads that one host name causes. */
+    static final int MAX_ADDRESSES = 8;
 
     private static final Logger log = LoggerFactory.getLogger(Link.class);
 
-    /** Sends one request; see {@link ExportClient#next}. */
-    interface Exporters {
-        ExportClient.@Nullable Download next(URI url, @Nullable String known) throws IOException;
+    /** The way to the exporters. */
+    interface Network {
+
+        /** Empty if they are not known. May block. */
+        List<InetAddress> addressesOf(URI url);
+
+        /** @param address null to leave it to each request */
+        Requests to(URI url, @Nullable InetAddress address);
+    }
+
+    /** Requests to one exporter, one at a time. */
+    interface Requests {
+
+        /**
+         * Waits for the next version.
+         *
+         * @param known the tag of the version that this agent has; null to get an answer at once
+         * @return null if that version is still current
+         */
+        ExportClient.@Nullable Download next(@Nullable String known) throws IOException;
     }
 
     private record Heard(Map<String, List<ProxiedInstance>> services, long nanos) {}
 
+    /** Work for the executor, which does not begin again while it runs or rests. */
+    private abstract class Errand {
+
+        private boolean running;
+        private long dueNanos = nanoTime.getAsLong();
+
+        /** Runs without the lock. */
+        abstract void run();
+
+        void startIfDue() {
+            if (!running && nanoTime.getAsLong() - dueNanos >= 0) {
+                running = true;
+                executor.execute(() -> {
+                    try {
+                        run();
+                    } finally {
+                        synchronized (Link.this) {
+                            running = false;
+                        }
+                    }
+                });
+            }
+        }
+
+        void restFrom(long nanos) {
+            dueNanos = nanos + PAUSE.toNanos();
+        }
+    }
+
+    /** Follows the addresses of one URL. The JVM caches them. */
+    private final class Host extends Errand {
+
+        private final URI url;
+        private List<Exporter> exporters = List.of();
+
+        Host(URI url) {
+            this.url = url;
+        }
+
+        @Override
+        void run() {
+            List<InetAddress> found = network.addressesOf(url);
+            synchronized (Link.this) {
+                restFrom(nanoTime.getAsLong());
+                if (!found.isEmpty()) {
+                    exporters = found.stream()
+                            .distinct()
+                            .limit(MAX_ADDRESSES)
+                            .map(this::at)
+                            .toList();
+                } else if (exporters.isEmpty()) {
+                    exporters = List.of(at(null));
+                }
+                if (chosen != null && !exporters().contains(chosen)) {
+                    abandon();
+                }
+            }
+        }
+
+        private Exporter at(@Nullable InetAddress address) {
+            return exporters.stream()
+                    .filter(known -> Objects.equals(known.address, address))
+                    .findAny()
+                    .orElseGet(() -> new Exporter(url, address));
+        }
+    }
+
+    private final class Exporter extends Errand {
+
+        private final @Nullable InetAddress address;
+        private final String name;
+        private final Requests requests;
+
+        /** Why it was not chosen when it was last asked. */
+        private @Nullable String problem;
+
+        Exporter(URI url, @Nullable InetAddress address) {
+            this.address = address;
+            this.name = url.getAuthority()
+                    + (address == null || url.getHost().equals(address.getHostAddress())
+                            ? ""
+                            : " [" + address.getHostAddress() + "]");
+            this.requests = network.to(url, address);
+        }
+
+        @Override
+        void run() {
+            try {
+                answered(this, requests.next(tagFor(this)));
+            } catch (IOException | RuntimeException e) {
+                failed(this, Printable.of(String.valueOf(e.getMessage())));
+            }
+        }
+    }
+
     private final ImportSettings settings;
-    private final Exporters exporters;
+    private final Network network;
     private final ExportReader reader;
+    private final Executor executor;
     private final Runnable countFailure;
     private final LongSupplier nanoTime;
     private final Complaints complaints = new Complaints(log);
-    private int current;
+    private final List<Host> hosts = new ArrayList<>();
+    private @Nullable Exporter chosen;
     private @Nullable String tag;
     private volatile Heard heard;
-    private volatile boolean failing = true;
-    private long failedNanos;
+
+    /** Until when the list counts as confirmed. */
+    private volatile long currentUntilNanos;
 
     Link(
             ImportSettings settings,
-            Exporters exporters,
+            Network network,
             ExportReader reader,
+            Executor executor,
             Runnable countFailure,
             LongSupplier nanoTime) {
         this.settings = settings;
-        this.exporters = exporters;
+        this.network = network;
         this.reader = reader;
+        this.executor = executor;
         this.countFailure = countFailure;
         this.nanoTime = nanoTime;
-        this.current = ThreadLocalRandom.current().nextInt(settings.urls().size());
         this.heard = new Heard(Map.of(), nanoTime.getAsLong());
-        this.failedNanos = heard.nanos - PAUSE_AFTER_FAILURE.toNanos();
+        this.currentUntilNanos = heard.nanos;
+        settings.urls().forEach(url -> hosts.add(new Host(url)));
+        Collections.shuffle(hosts); // the first has a head start
     }
 
-    /** Waits for the next answer of any exporter, unless all have just failed. */
-    void ask() {
-        if (failing && nanoTime.getAsLong() - failedNanos < PAUSE_AFTER_FAILURE.toNanos()) {
+    /** Starts the lookups and requests that are due. Must be called often. */
+    synchronized void ask() {
+        hosts.forEach(Errand::startIfDue);
+        (chosen != null ? List.of(chosen) : exporters()).forEach(Errand::startIfDue);
+    }
+
+    private List<Exporter> exporters() {
+        return hosts.stream().flatMap(host -> host.exporters.stream()).toList();
+    }
+
+    /** The others get no tag, because a slow link may leave no time for the exporter's wait. */
+    private synchronized @Nullable String tagFor(Exporter exporter) {
+        return exporter.equals(chosen) ? tag : null;
+    }
+
+    /** Whether its request still matters. */
+    private boolean isAwaited(Exporter exporter) {
+        return chosen != null ? exporter.equals(chosen) : exporters().contains(exporter);
+    }
+
+    private synchronized void answered(Exporter exporter, ExportClient.@Nullable Download download) throws IOException {
+        if (!isAwaited(exporter)) {
             return;
         }
-        List<String> failures = new ArrayList<>();
-        while (failures.size() < settings.urls().size()) {
-            URI url = settings.urls().get(current);
-            try {
-                ask(url);
-                return;
-            } catch (IOException e) {
-                countFailure.run();
-                failures.add(url.getAuthority() + " (" + Printable.of(String.valueOf(e.getMessage())) + ")");
-                current = (current + 1) % settings.urls().size();
-                tag = null; // a slow link may leave no time for the exporter's wait
-            }
-        }
-        failing = true;
-        failedNanos = nanoTime.getAsLong();
-        complaints.warn(
-                "link",
-                "Cannot import from " + settings.name() + ", and will keep trying: " + String.join(", ", failures));
-    }
-
-    private void ask(URI url) throws IOException {
-        ExportClient.Download download = exporters.next(url, tag);
-        heard = new Heard(download == null ? heard.services : reader.read(download.json()), nanoTime.getAsLong());
+        long now = nanoTime.getAsLong();
         if (download == null) {
             reader.unchanged();
+            heard = new Heard(heard.services, now);
         } else {
+            heard = new Heard(reader.read(download.json()), now);
             tag = download.tag();
         }
-        if (failing) {
-            failing = false;
-            log.info(
-                    "Importing {} from {} at {}",
-                    String.join(", ", settings.services()),
-                    settings.name(),
-                    url.getAuthority());
+        if (chosen == null) {
+            chosen = exporter;
+            exporters().forEach(any -> any.problem = null);
+            if (now - currentUntilNanos >= 0) {
+                log.info(
+                        "Importing {} from {} at {}",
+                        String.join(", ", settings.services()),
+                        settings.name(),
+                        exporter.name);
+            }
         }
+        currentUntilNanos = now + STALE_AFTER.toNanos();
+    }
+
+    private synchronized void failed(Exporter exporter, String reason) {
+        if (isAwaited(exporter)) {
+            countFailure.run();
+            passOver(exporter, reason);
+        }
+    }
+
+    private void passOver(Exporter exporter, String reason) {
+        abandon();
+        exporter.problem = reason;
+        exporter.restFrom(nanoTime.getAsLong());
+        if (hosts.stream().noneMatch(host -> host.exporters.isEmpty())
+                && exporters().stream().allMatch(any -> any.problem != null)) {
+            complaints.warn(
+                    "link",
+                    "Cannot import from " + settings.name() + ", and will keep trying: "
+                            + exporters().stream()
+                                    .map(any -> any.name + " (" + any.problem + ")")
+                                    .collect(Collectors.joining(", ")));
+        }
+    }
+
+    /** The list stays current for a moment, so that members hear nothing of a change of the exporter. */
+    private void abandon() {
+        long soon = nanoTime.getAsLong() + PAUSE.toNanos();
+        if (soon - currentUntilNanos < 0) {
+            currentUntilNanos = soon;
+        }
+        chosen = null;
     }
 
     /** Since the last answer, or since the start if there was none. */
@@ -115,6 +275,6 @@ final class Link {
     /** The instances of a service, the same object until the export changes; null unless the link works. */
     @Nullable
     List<ProxiedInstance> instancesOf(String localName) {
-        return failing || age().compareTo(STALE_AFTER) >= 0 ? null : heard.services.get(localName);
+        return nanoTime.getAsLong() - currentUntilNanos >= 0 ? null : heard.services.get(localName);
     }
 }

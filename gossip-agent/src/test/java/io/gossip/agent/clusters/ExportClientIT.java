@@ -3,6 +3,7 @@ package io.gossip.agent.clusters;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
+import static org.assertj.core.api.Assumptions.assumeThat;
 
 import com.sun.net.httpserver.HttpHandler;
 import com.sun.net.httpserver.HttpsConfigurator;
@@ -13,6 +14,7 @@ import io.gossip.testing.Authority;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.ProxySelector;
 import java.net.URI;
 import java.security.KeyStore;
 import java.security.cert.Certificate;
@@ -71,7 +73,7 @@ class ExportClientIT {
     void theAliasOfTheBundleChoosesTheCertificate(String alias) throws Exception {
         bundles.updateBundle("own", bundle(alias, SslOptions.NONE));
 
-        client().next(serve(), null);
+        client().to(serve(), null).next(null);
 
         assertThat(session.get().getPeerCertificates()[0]).isEqualTo(keys.getCertificate(alias));
     }
@@ -80,13 +82,13 @@ class ExportClientIT {
     void theOptionsOfTheBundleApplyAlsoAfterAReload() throws Exception {
         URI url = serve();
         bundles.updateBundle("own", bundle(null, SslOptions.of(null, Set.of("TLSv1.2", "TLSv9"))));
-        var client = client();
-        client.next(url, null);
+        Link.Requests client = client().to(url, null);
+        client.next(null);
         assertThat(session.get().getProtocol()).isEqualTo("TLSv1.2");
         assertThat(session.get().getCipherSuite()).isNotEqualTo(CIPHER);
 
         bundles.updateBundle("own", bundle(null, SslOptions.of(Set.of(CIPHER, "UNKNOWN"), null)));
-        client.next(url, null);
+        client.next(null);
 
         assertThat(session.get().getCipherSuite()).isEqualTo(CIPHER);
     }
@@ -96,7 +98,34 @@ class ExportClientIT {
         URI url = serve();
         bundles.updateBundle("own", bundle(null, SslOptions.of(Set.of("UNKNOWN"), null)));
 
-        assertThatIOException().isThrownBy(() -> client().next(url, null)).withMessageContaining("none of the ciphers");
+        assertThatIOException()
+                .isThrownBy(() -> client().to(url, null).next(null))
+                .withMessageContaining("none of the ciphers");
+    }
+
+    @Test
+    void aRequestGoesToTheGivenAddressAndChecksTheNameOfItsUrl() throws Exception {
+        assumeThat(System.getProperty("os.name")).as("a system with 127.0.0.2").isEqualTo("Linux");
+        InetAddress second = InetAddress.getByAddress(new byte[] {127, 0, 0, 2});
+        URI url = serve(second, exchange -> exchange.sendResponseHeaders(200, -1));
+        URI misnamed = URI.create(url.toString().replace("localhost", "127.0.0.2"));
+
+        assertThat(client().to(url, second).next(null)).isNotNull();
+        assertThatIOException()
+                .isThrownBy(() -> client().to(misnamed, second).next(null))
+                .withMessageContaining("subject alternative names");
+    }
+
+    @Test
+    void aNameIsLookedUpUnlessTheJvmHasAProxy() throws Exception {
+        URI url = URI.create("https://localhost:7990");
+        assertThat(client().addressesOf(url)).containsExactly(InetAddress.getAllByName("localhost"));
+
+        ProxySelector before = ProxySelector.getDefault();
+        stops.add(() -> ProxySelector.setDefault(before));
+        ProxySelector.setDefault(ProxySelector.of(new InetSocketAddress(InetAddress.getLoopbackAddress(), 1)));
+
+        assertThat(client().addressesOf(url)).isEmpty();
     }
 
     private ExportClient client() {

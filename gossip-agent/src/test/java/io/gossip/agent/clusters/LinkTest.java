@@ -5,109 +5,238 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.discovery.internal.ProxiedInstance;
 import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.InetAddress;
 import java.net.URI;
+import java.net.UnknownHostException;
 import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.HashSet;
+import java.util.HashMap;
 import java.util.List;
-import java.util.Set;
+import java.util.Map;
+import java.util.Queue;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
+/** The hosts a and b have the addresses 1 and 2 at first. An address without an answer refuses connections. */
 class LinkTest {
 
-    private final Set<String> down = new HashSet<>();
+    private final Map<String, List<Integer>> addresses = new HashMap<>(Map.of("a", List.of(1), "b", List.of(2)));
+    private final Map<Integer, Link.Requests> answers = new HashMap<>();
     private final List<String> asked = new ArrayList<>();
-    private String answer = "{\"services\":{\"billing\":[{\"id\":\"a\",\"host\":\"h\",\"port\":80,\"secure\":false}]}}";
+    private final Queue<Runnable> tasks = new ArrayDeque<>();
     private long nanos = Long.MAX_VALUE - 1;
     private int failures;
     private int leftOut;
 
     private final Link link = new Link(
             ExportReaderTest.WEST,
-            this::next,
+            new Link.Network() {
+                @Override
+                public List<InetAddress> addressesOf(URI url) {
+                    return addresses.get(url.getHost()).stream()
+                            .map(LinkTest::address)
+                            .toList();
+                }
+
+                @Override
+                public Link.Requests to(URI url, InetAddress address) {
+                    return known -> next(address == null ? 0 : address.getAddress()[3], known);
+                }
+            },
             new ExportReader(ExportReaderTest.WEST, Room.ALL, (service, reason) -> leftOut++),
+            tasks::add,
             () -> failures++,
             () -> nanos);
 
     @Test
-    void staysWithOneExporterUntilThatFailsAndThenAsksTheNextAtOnce() {
-        down.add("a");
-        link.ask();
+    void staysWithOneExporterUntilThatFailsAndChangesToAnotherWithoutAGap() {
+        answers.put(2, whole("x"));
+        passSeconds(1);
         List<ProxiedInstance> first = instances();
+        answers.put(1, whole("y"));
         asked.clear();
 
-        link.ask();
+        passSeconds(5);
+        assertThat(asked).containsOnly("2 waits");
         assertThat(instances()).hasSize(1).isSameAs(first);
-        down.clear();
-        down.add("b");
-        link.ask();
+        answers.remove(2);
+        for (int i = 0; i < 25; i++) {
+            tick();
+            assertThat(instances()).hasSize(1);
+        }
 
-        assertThat(asked).containsExactly("b waits", "b waits", "a");
-        assertThat(instances()).isEqualTo(first);
+        assertThat(ids()).containsExactly("y");
+        assertThat(asked).containsOnlyOnce("1");
     }
 
     @Test
-    void pausesAfterAllExportersHaveFailed() {
-        down.addAll(Set.of("a", "b"));
-        link.ask();
-        link.ask();
-        assertThat(failures).isEqualTo(2);
+    void theFirstAnswerWinsAndALaterOneChangesNothing() {
+        answers.putAll(Map.of(1, whole("1"), 2, whole("2")));
+
+        passSeconds(3);
+
+        assertThat(ids()).containsExactly(asked.get(0));
+    }
+
+    @Test
+    void asksAnExporterThatFailsOnceASecond() {
+        passSeconds(3);
+        assertThat(failures).isEqualTo(6);
         assertThat(instances()).isNull();
 
-        down.clear();
-        nanos += Duration.ofSeconds(1).toNanos();
-        link.ask();
+        answers.put(1, whole("x"));
+        passSeconds(1);
 
-        assertThat(instances()).hasSize(1);
+        assertThat(ids()).containsExactly("x");
+    }
+
+    @Test
+    void triesEachAddressOfANameUpToALimit() {
+        addresses.put("a", IntStream.range(10, 100).boxed().toList());
+        answers.put(9 + Link.MAX_ADDRESSES, whole("x"));
+
+        passSeconds(1);
+
+        assertThat(ids()).containsExactly("x");
+        assertThat(asked).filteredOn(any -> !any.endsWith("waits")).hasSize(Link.MAX_ADDRESSES + 1);
+    }
+
+    @Test
+    void followsANameToItsNewAddressButKeepsTheOldOneWhileLookupsFail() {
+        answers.putAll(Map.of(1, whole("old"), 3, whole("new")));
+        passSeconds(1);
+
+        addresses.put("a", List.of());
+        passSeconds(20);
+        assertThat(ids()).containsExactly("old");
+
+        addresses.put("a", List.of(3));
+        passSeconds(2);
+        assertThat(ids()).containsExactly("new");
+    }
+
+    @Test
+    void aNameWithoutKnownAddressesIsLeftToTheRequest() {
+        addresses.put("a", List.of());
+        answers.put(0, whole("x"));
+
+        passSeconds(1);
+
+        assertThat(ids()).containsExactly("x");
+    }
+
+    @Test
+    void anExporterThatHangsDelaysNoOtherAndIsNotAskedTwice() {
+        List<String> meanwhile = new ArrayList<>();
+        answers.put(1, known -> {
+            answers.put(2, whole("x"));
+            passSeconds(2);
+            meanwhile.addAll(ids());
+            throw new IOException("Read timed out");
+        });
+
+        passSeconds(1);
+
+        assertThat(meanwhile).containsExactly("x");
+        assertThat(asked).containsOnlyOnce("1");
+        assertThat(ids()).containsExactly("x");
     }
 
     @Test
     void aRequestThatNeverEndsDoesNotKeepTheListFresh() {
-        link.ask();
+        answers.put(1, whole("x"));
+        passSeconds(1);
 
         nanos += Link.STALE_AFTER.toNanos();
 
-        assertThat(link.age()).isEqualTo(Link.STALE_AFTER);
+        assertThat(link.age()).isGreaterThanOrEqualTo(Link.STALE_AFTER);
         assertThat(instances()).isNull();
     }
 
     @Test
     void anInvalidAnswerConfirmsNothing() {
-        link.ask();
-        answer = "<html>";
-        nanos += Duration.ofSeconds(3).toNanos();
+        answers.put(1, whole("x"));
+        passSeconds(1);
+        answers.put(1, document("<html>"));
 
-        link.ask();
+        passSeconds(3);
 
         assertThat(instances()).isNull();
-        assertThat(link.age()).hasSeconds(3);
+        assertThat(link.age()).isGreaterThanOrEqualTo(Duration.ofSeconds(3));
     }
 
     @Test
     void whatIsLeftOutIsReportedWithEachAnswerUntilTheExportIsRepaired() {
-        String valid = answer;
-        answer = "{\"services\":{}}";
-        link.ask();
-        link.ask();
-        assertThat(asked.get(1)).endsWith("waits");
-        assertThat(leftOut).isEqualTo(2);
+        answers.put(1, document("{'services':{}}"));
+        passSeconds(3);
+        assertThat(asked).contains("1 waits");
+        int reports = (int) asked.stream().filter(any -> any.startsWith("1")).count();
+        assertThat(leftOut).isEqualTo(reports);
 
-        answer = valid;
-        link.ask();
-        link.ask();
+        answers.put(1, whole("x"));
+        passSeconds(3);
 
-        assertThat(leftOut).isEqualTo(2);
+        assertThat(leftOut).isEqualTo(reports);
+    }
+
+    private void passSeconds(int seconds) {
+        long end = nanos + Duration.ofSeconds(seconds).toNanos();
+        while (nanos - end < 0) {
+            tick();
+        }
+    }
+
+    private void tick() {
+        link.ask();
+        while (!tasks.isEmpty()) {
+            tasks.remove().run();
+        }
+        nanos += Ticks.PAUSE.toNanos();
     }
 
     private List<ProxiedInstance> instances() {
         return link.instancesOf("billing-west");
     }
 
-    private ExportClient.Download next(URI url, String known) throws IOException {
-        asked.add(url.getHost() + (known == null ? "" : " waits"));
-        if (down.contains(url.getHost())) {
+    private List<String> ids() {
+        return instances().stream().map(ProxiedInstance::id).toList();
+    }
+
+    private ExportClient.Download next(int address, String known) throws IOException {
+        asked.add(address + (known == null ? "" : " waits"));
+        if (!answers.containsKey(address)) {
             throw new IOException("Connection refused");
         }
-        return answer.equals(known) ? null : new ExportClient.Download(answer, answer.getBytes(UTF_8));
+        return answers.get(address).next(known);
+    }
+
+    private static Link.Requests whole(String... ids) {
+        return document("{'services':" + billing(ids) + "}");
+    }
+
+    private static String billing(String... ids) {
+        return Stream.of(ids)
+                .map(id -> "{'id':'" + id + "','host':'h','port':80,'secure':false}")
+                .collect(Collectors.joining(",", "{'billing':[", "]}"));
+    }
+
+    private static Link.Requests document(String json) {
+        return known -> json.equals(known) ? null : new ExportClient.Download(json, bytes(json));
+    }
+
+    private static byte[] bytes(String json) {
+        return json.replace('\'', '"').getBytes(UTF_8);
+    }
+
+    private static InetAddress address(int number) {
+        try {
+            return InetAddress.getByAddress(new byte[] {127, 0, 0, (byte) number});
+        } catch (UnknownHostException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 }
