@@ -141,7 +141,8 @@ final class ExportClient implements Link.Network {
                     });
         }
         try (InputStream in = connection.getInputStream();
-                InputStream plain = "gzip".equals(connection.getContentEncoding()) ? new GZIPInputStream(in) : in) {
+                InputStream plain =
+                        "gzip".equalsIgnoreCase(connection.getContentEncoding()) ? new GZIPInputStream(in) : in) {
             byte[] json = plain.readNBytes(ExportReader.MAX_ANSWER_BYTES + 1);
             return new Download(connection.getHeaderField(HttpHeaders.ETAG), json);
         }

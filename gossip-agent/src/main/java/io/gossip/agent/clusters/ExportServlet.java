@@ -51,7 +51,7 @@ final class ExportServlet extends HttpServlet {
                     .writeValueAsString(Map.of("services", Objects.requireNonNullElse(services, Map.of())))
                     .getBytes(UTF_8);
             this.compressed = Http.gzip(json);
-            this.tag = '"' + DigestUtils.md5DigestAsHex(json) + '"';
+            this.tag = tagOf(json);
         }
     }
 
@@ -65,6 +65,11 @@ final class ExportServlet extends HttpServlet {
     ExportServlet(@Nullable String password, Counter refused) {
         this.password = password;
         this.refused = refused;
+    }
+
+    /** The same in all releases, so an importer can do without the header. */
+    static String tagOf(byte[] json) {
+        return '"' + DigestUtils.md5DigestAsHex(json) + '"';
     }
 
     /** Accepts client certificates by the truststore of this bundle from now on. */

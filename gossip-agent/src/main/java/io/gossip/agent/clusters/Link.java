@@ -29,6 +29,7 @@ final class Link {
     /** Long enough to wait for one frozen exporter, and to ask the others. */
     static final Duration STALE_AFTER = Duration.ofSeconds(10);
 
+    /** Between the requests to an exporter that has no news. A proxy may keep them from waiting there. */
     static final Duration PAUSE = Duration.ofSeconds(1);
 
     /** Bounds the threads and the downloads that one host name causes. */
@@ -148,7 +149,8 @@ final class Link {
         @Override
         void run() {
             try {
-                answered(this, requests.next(tagFor(this)));
+                long began = nanoTime.getAsLong();
+                answered(this, requests.next(tagFor(this)), began);
             } catch (IOException | RuntimeException e) {
                 failed(this, Printable.of(String.valueOf(e.getMessage())));
             }
@@ -165,6 +167,7 @@ final class Link {
     private final List<Host> hosts = new ArrayList<>();
     private @Nullable Exporter chosen;
     private @Nullable String tag;
+    private String digest = "";
     private volatile Heard heard;
 
     /** Until when the list counts as confirmed. */
@@ -209,17 +212,23 @@ final class Link {
         return chosen != null ? exporter.equals(chosen) : exporters().contains(exporter);
     }
 
-    private synchronized void answered(Exporter exporter, ExportClient.@Nullable Download download) throws IOException {
+    private synchronized void answered(Exporter exporter, ExportClient.@Nullable Download download, long beganNanos)
+            throws IOException {
         if (!isAwaited(exporter)) {
             return;
         }
         long now = nanoTime.getAsLong();
-        if (download == null) {
+        String latest = download == null ? digest : ExportServlet.tagOf(download.json());
+        if (download == null || (chosen != null && latest.equals(digest))) {
             reader.unchanged();
             heard = new Heard(heard.services, now);
+            exporter.restFrom(beganNanos);
         } else {
             heard = new Heard(reader.read(download.json()), now);
-            tag = download.tag();
+            digest = latest;
+        }
+        if (download != null) {
+            tag = Objects.requireNonNullElse(download.tag(), digest);
         }
         if (chosen == null) {
             chosen = exporter;

@@ -20,6 +20,8 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The hosts a and b have the addresses 1 and 2 at first. An address without an answer refuses connections. */
 class LinkTest {
@@ -181,6 +183,58 @@ class LinkTest {
         passSeconds(3);
 
         assertThat(leftOut).isEqualTo(reports);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"removes the tag", "removes If-None-Match", "invents tags", "answers at once"})
+    void asksOnceASecondThroughAProxyThat(String fault) {
+        byte[] json = bytes("{'services':" + billing("x") + "}");
+        answers.put(1, known -> switch (fault) {
+            case "removes the tag" -> new ExportClient.Download(null, json);
+            case "invents tags" -> new ExportClient.Download("at " + nanos, json);
+            case "answers at once" -> known != null ? null : new ExportClient.Download("1", json);
+            default -> new ExportClient.Download("1", json);
+        });
+        passSeconds(1);
+        List<ProxiedInstance> first = instances();
+        asked.clear();
+
+        passSeconds(30);
+
+        assertThat(asked).hasSize(30);
+        assertThat(instances()).hasSize(1).isSameAs(first);
+    }
+
+    @Test
+    void waitsAtTheExporterEvenIfAProxyRemovesTheTag() {
+        byte[] json = bytes("{'services':{}}");
+        List<String> tags = new ArrayList<>();
+        answers.put(1, known -> {
+            tags.add(known);
+            return new ExportClient.Download(null, json);
+        });
+
+        passSeconds(1);
+
+        assertThat(tags).containsExactly(null, "\"ad939a55238417d2b9f974ef966117fa\"");
+    }
+
+    @Test
+    void asksAgainAtOnceAfterNewsAndAfterAWait() {
+        answers.put(1, known -> whole("at" + nanos).next(known));
+        passSeconds(1);
+        asked.clear();
+        passSeconds(1);
+        assertThat(asked).hasSize(20);
+
+        answers.put(1, known -> {
+            nanos += ExportServlet.LONGEST_WAIT.toNanos();
+            return null;
+        });
+        tick();
+        tick();
+
+        assertThat(asked).hasSize(22);
     }
 
     private void passSeconds(int seconds) {
