@@ -17,11 +17,13 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides what other clusters see of this one. An importer replaces its whole list with an answer, so there is no export while
- * instances may be missing from this agent's view. Not thread-safe.
+ * Decides what other clusters see of this one. An importer replaces its list with a whole export, so the export is
+ * partial while instances may be missing from this agent's view. Not thread-safe.
  */
 final class Export {
 
@@ -35,6 +37,13 @@ final class Export {
 
     /** Importers of all releases rely on the names of these fields. */
     record Entry(String id, String host, int port, boolean secure, Map<String, String> metadata) {}
+
+    /**
+     * The instances of each exported service.
+     *
+     * @param whole if not, these instances are alive, and nothing is known of others
+     */
+    record View(Map<String, List<Entry>> services, boolean whole) {}
 
     private final ExportSettings settings;
     private final boolean hasSeeds;
@@ -58,22 +67,29 @@ final class Export {
         this.warmingSince = nanoTime.getAsLong();
     }
 
-    /**
-     * The instances of each exported service.
-     *
-     * @param members including this node
-     * @return null if this agent does not know them
-     */
-    @Nullable
-    Map<String, List<Entry>> of(List<Member> members, Catalog catalog) {
+    /** @param members including this node */
+    View of(List<Member> members, Catalog catalog) {
+        Map<String, List<Entry>> all = services(catalog, any -> true);
+        return isWhole(all, members, catalog)
+                ? new View(all, true)
+                : new View(services(catalog, not(ServiceInstance::suspected)), false);
+    }
+
+    private Map<String, List<Entry>> services(Catalog catalog, Predicate<ServiceInstance> wanted) {
         Map<String, List<Entry>> services = new TreeMap<>();
-        boolean seesAny = false;
         for (String service : settings.services()) {
-            List<ServiceInstance> own = instancesOf(service, catalog);
+            List<Entry> own =
+                    entries(instancesOf(service, catalog).filter(wanted).toList());
             URI gateway = settings.gateways().get(service);
-            services.put(service, gateway == null ? entries(own) : gateway(gateway, entries(own)));
-            seesAny |= own.stream().anyMatch(not(ServiceInstance::suspected));
+            services.put(service, gateway == null ? own : gateway(gateway, own));
         }
+        return services;
+    }
+
+    private boolean isWhole(Map<String, List<Entry>> services, List<Member> members, Catalog catalog) {
+        boolean seesAny = settings.services().stream()
+                .flatMap(service -> instancesOf(service, catalog))
+                .anyMatch(not(ServiceInstance::suspected));
         boolean alone = members.stream().filter(Export::answers).limit(2).count() < 2;
         if ((!alone && !hasMetOthers) || (seesAny && !hasSeenAny)) {
             warmingSince = nanoTime.getAsLong();
@@ -82,14 +98,14 @@ final class Export {
         hasSeenAny |= seesAny;
         if (isCutOff(members, alone)
                 || (alone && !seesAny && (!hasMetOthers || members.stream().anyMatch(Export::isLost)))) {
-            return null;
+            return false;
         }
         // Agents that start together meet each other, perhaps long before the other members find them.
         Duration warmUp = hasSeenAny ? WARM_UP : CUT_OFF_FOR;
         warm = warm
                 || nanoTime.getAsLong() - warmingSince >= warmUp.toNanos()
                 || (hasMetOthers && services.values().stream().noneMatch(List::isEmpty) && !fetching.getAsBoolean());
-        return warm ? services : null;
+        return warm;
     }
 
     /** A member that has failed stays suspected if most members fell silent together. */
@@ -113,10 +129,9 @@ final class Export {
         return member.status() == MemberStatus.FAILED || (member.status() == MemberStatus.ALIVE && member.suspected());
     }
 
-    private static List<ServiceInstance> instancesOf(String service, Catalog catalog) {
+    private static Stream<ServiceInstance> instancesOf(String service, Catalog catalog) {
         return catalog.instances(ServiceNames.asListed(service, catalog.services())).stream()
-                .filter(not(ImportedService::isImported))
-                .toList();
+                .filter(not(ImportedService::isImported));
     }
 
     /** Leaves out suspected instances, as callers in this cluster do, unless they are the majority. */

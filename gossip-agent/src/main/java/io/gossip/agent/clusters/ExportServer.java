@@ -11,7 +11,6 @@ import io.gossip.serf.internal.Attached;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
@@ -99,14 +98,13 @@ final class ExportServer implements SmartLifecycle {
         List<Member> members = node.serf().members();
         Catalog catalog = node.catalog().current();
         if (members != seenMembers || catalog != seenCatalog) {
-            Map<String, List<Export.Entry>> services =
-                    node.serf().self().status() == MemberStatus.ALIVE ? export.of(members, catalog) : null;
-            servlet.publish(services);
-            if (services != null) {
-                services.forEach(this::warnOfLoopback);
+            Export.View view = node.serf().self().status() == MemberStatus.ALIVE ? export.of(members, catalog) : null;
+            servlet.publish(view);
+            if (view != null) {
+                view.services().forEach(this::warnOfLoopback);
             }
             seenMembers = members;
-            seenCatalog = services == null ? null : catalog;
+            seenCatalog = view != null && view.whole() ? catalog : null; // time alone can make it whole
         }
     }
 

@@ -12,7 +12,6 @@ import java.io.IOException;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CountDownLatch;
@@ -28,6 +27,8 @@ import tools.jackson.databind.json.JsonMapper;
 /**
  * Answers {@code GET /v1/services} with the whole export. A request that names the current version in {@code If-None-Match}
  * waits for the next one, and otherwise gets the status 304, which tells the importer that its list is still right.
+ *
+ * <p>A partial export has the status 503 and another field than a whole one, so no importer can take it for the whole list.
  */
 final class ExportServlet extends HttpServlet {
 
@@ -38,17 +39,19 @@ final class ExportServlet extends HttpServlet {
     /** Written and compressed once, however many importers ask. */
     private static final class Version {
 
-        private final @Nullable Map<String, List<Export.Entry>> services;
+        private final Export.@Nullable View view;
+        private final boolean whole;
         private final byte[] json;
         private final byte[] compressed;
         private final String tag;
         private final CountDownLatch replaced = new CountDownLatch(1);
 
-        Version(@Nullable Map<String, List<Export.Entry>> services) {
-            this.services = services;
+        Version(Export.@Nullable View view) {
+            this.view = view;
+            this.whole = view != null && view.whole();
             // By way of a string, whose encoder replaces half a surrogate pair.
             this.json = JsonMapper.shared()
-                    .writeValueAsString(Map.of("services", Objects.requireNonNullElse(services, Map.of())))
+                    .writeValueAsString(view == null ? Map.of() : Map.of(field(whole), view.services()))
                     .getBytes(UTF_8);
             this.compressed = Http.gzip(json);
             this.tag = tagOf(json);
@@ -67,6 +70,11 @@ final class ExportServlet extends HttpServlet {
         this.refused = refused;
     }
 
+    /** The field of the document that has the services. */
+    static String field(boolean whole) {
+        return whole ? "services" : "live";
+    }
+
     /** The same in all releases, so an importer can do without the header. */
     static String tagOf(byte[] json) {
         return '"' + DigestUtils.md5DigestAsHex(json) + '"';
@@ -77,11 +85,11 @@ final class ExportServlet extends HttpServlet {
         importers = (X509TrustManager) bundle.getManagers().getTrustManagers()[0];
     }
 
-    /** Called by one thread at a time, with null while this agent does not know the services. */
-    void publish(@Nullable Map<String, List<Export.Entry>> services) {
+    /** Called by one thread at a time, with null while this agent is no member of its cluster. */
+    void publish(Export.@Nullable View view) {
         Version before = current;
-        if (!Objects.equals(services, before.services)) {
-            current = new Version(services);
+        if (!Objects.equals(view, before.view)) {
+            current = new Version(view);
             before.replaced.countDown();
         }
     }
@@ -131,14 +139,17 @@ final class ExportServlet extends HttpServlet {
                 .replace("W/", "");
         Version version = newerThan(known);
         response.setHeader(HttpHeaders.CACHE_CONTROL, "no-store");
-        if (version.services == null) {
+        if (version.whole) {
+            response.setHeader(HttpHeaders.ETAG, version.tag);
+            if (version.tag.equals(known)) {
+                response.setStatus(HttpServletResponse.SC_NOT_MODIFIED);
+                return;
+            }
+        } else {
             response.setStatus(HttpServletResponse.SC_SERVICE_UNAVAILABLE);
-            return;
-        }
-        response.setHeader(HttpHeaders.ETAG, version.tag);
-        if (version.tag.equals(known)) {
-            response.setStatus(HttpServletResponse.SC_NOT_MODIFIED);
-            return;
+            if (version.view == null) {
+                return;
+            }
         }
         boolean gzip =
                 String.valueOf(request.getHeader(HttpHeaders.ACCEPT_ENCODING)).contains("gzip");
@@ -155,7 +166,7 @@ final class ExportServlet extends HttpServlet {
     private Version newerThan(String known) {
         Version version = current;
         try {
-            return version.services != null
+            return version.whole
                             && version.tag.equals(known)
                             && version.replaced.await(LONGEST_WAIT.toNanos(), TimeUnit.NANOSECONDS)
                     ? current

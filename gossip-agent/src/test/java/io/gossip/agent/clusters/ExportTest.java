@@ -88,7 +88,7 @@ class ExportTest {
     }
 
     @Test
-    void anAgentThatHasLostAllMembersExportsNothingButOneThatTheyHaveLeftDoes() {
+    void anAgentThatHasLostAllMembersHasNoWholeExportButOneThatTheyHaveLeftHas() {
         assertThat(of(alive("a", "billing"))).isNotNull();
 
         assertThat(of(suspected("a"))).isNull();
@@ -97,7 +97,7 @@ class ExportTest {
     }
 
     @Test
-    void anAgentInACutOffMinorityExportsNothingForAWhile() {
+    void anAgentInACutOffMinorityHasNoWholeExportForAWhile() {
         Member lost = member("b", MemberStatus.FAILED, true, "billing");
         assertThat(of(alive("a", "billing"), lost)).isNull();
 
@@ -159,6 +159,26 @@ class ExportTest {
                 .isEmpty();
     }
 
+    @Test
+    void aPartialExportHasJustTheInstancesThatAreNotSuspected() {
+        Member lost = member("lost", MemberStatus.FAILED, true, "billing");
+
+        assertThat(view(lost, suspected("a"), suspected("b"), alive("new", "billing")))
+                .isEqualTo(new Export.View(
+                        Map.of("billing", List.of(new Export.Entry("new", "new", 8080, false, Map.of()))), false));
+    }
+
+    @Test
+    void aPartialExportHasAGatewayJustForAnInstanceThatIsNotSuspected() {
+        export = exportOf(Map.of("billing", URI.create("https://gate.west")), "billing");
+        Member lost = member("lost", MemberStatus.FAILED, true, "billing");
+
+        assertThat(view(lost)).isEqualTo(new Export.View(Map.of("billing", List.of()), false));
+        assertThat(view(lost, alive("new", "billing")).services().get("billing"))
+                .extracting(Export.Entry::id)
+                .containsExactly("gate.west");
+    }
+
     private Export exportOf(Map<String, URI> gateways, String... services) {
         return new Export(
                 new ExportSettings(List.of(services), gateways, null, 0, "any", null),
@@ -167,7 +187,13 @@ class ExportTest {
                 () -> nanos);
     }
 
+    /** Null unless the export is whole. */
     private Map<String, List<Export.Entry>> of(Member... others) {
+        Export.View view = view(others);
+        return view.whole() ? view.services() : null;
+    }
+
+    private Export.View view(Member... others) {
         List<Member> members = Stream.concat(Stream.of(others), Stream.of(alive("self", ownService)))
                 .toList();
         return export.of(members, Catalog.of(members));
