@@ -14,7 +14,9 @@ import io.gossip.discovery.internal.ProxiedInstances;
 import io.gossip.spring.boot.internal.ImportedService;
 import io.gossip.testing.Authority;
 import io.gossip.testing.FreePorts;
+import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.TimeGauge;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -37,6 +39,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -139,6 +142,54 @@ class SeveralClustersIT {
                 .containsPattern("billing-west +west-1 +http://127.0.0.1:8082 +stale");
         exporter(0);
         soon().until(() -> !ImportedService.isStale(imported().get(0).metadata()));
+    }
+
+    @Test
+    void anExporterThatRestartsWithoutAnInstanceIsHeardAndRemovesNothing() {
+        ConfigurableApplicationContext exporter = exporter(0);
+        MeterRegistry meters = agent(
+                        "east",
+                        imports("west", 0),
+                        List.of("agent.imports.west.urls=https://127.0.0.1:" + (ports + 1) + ",https://localhost:"
+                                + ports))
+                .getBean(MeterRegistry.class);
+        soon().until(() -> imported().size() == 1);
+        exporter.close();
+        offer("west", "other", 8080);
+        soon().until(() -> ImportedService.isStale(imported().get(0).metadata()));
+
+        exporter(0);
+
+        TimeGauge age = meters.get("gossip.import.age").timeGauge();
+        soon().until(() -> age.value(TimeUnit.SECONDS) < 10);
+        Counter errors = meters.get("gossip.import.errors").counter();
+        double before = errors.count();
+        soon().until(() -> errors.count() > before + 10);
+        assertThat(imported()).singleElement().matches(one -> ImportedService.isStale(one.metadata()));
+    }
+
+    @Test
+    void aLiveInstanceArrivesWhileItsExporterMissesTheOthers() {
+        ConfigurableApplicationContext exporter = exporter(0);
+        importer();
+        soon().until(() -> imported().size() == 1);
+        exporter.close();
+
+        agent(
+                "west",
+                exports(1, "billing"),
+                List.of(
+                        "seeds=127.0.0.1:" + (ports + 2),
+                        "node-name=sidecar",
+                        "agent.check=tcp://127.0.0.1:" + (ports + 1),
+                        "registration.service-name=billing"));
+
+        soon().untilAsserted(() -> assertThat(imported())
+                .extracting(one -> one.instanceId() + " " + ImportedService.isStale(one.metadata()))
+                .containsExactlyInAnyOrder("west-1 true", "sidecar false"));
+        exporter(0);
+        soon().untilAsserted(() ->
+                assertThat(imported()).extracting(ServiceInstance::instanceId).containsExactly("west-1"));
     }
 
     @Test

@@ -33,9 +33,9 @@ final class ExportClient implements Link.Network {
     /** The timeouts of a connection apply to each read, and would not end an answer that trickles in. */
     private static final Duration LONGEST_REQUEST = Duration.ofSeconds(15);
 
-    /** One version of an export. */
+    /** One version of an export; see {@link Export.View}. */
     @SuppressWarnings("ArrayRecordComponent") // never compared
-    record Download(@Nullable String tag, byte[] json) {}
+    record Download(@Nullable String tag, byte[] json, boolean whole) {}
 
     private final @Nullable String password;
     private volatile ClientTls tls = ClientTls.ofTheJvm();
@@ -129,7 +129,11 @@ final class ExportClient implements Link.Network {
         if (status == HttpURLConnection.HTTP_NOT_MODIFIED && waits) {
             return null;
         }
-        if (status != HttpURLConnection.HTTP_OK) {
+        boolean whole = status == HttpURLConnection.HTTP_OK;
+        boolean partial = status == HttpURLConnection.HTTP_UNAVAILABLE
+                && String.valueOf(connection.getContentType()).startsWith("application/json");
+        InputStream body = whole ? connection.getInputStream() : partial ? connection.getErrorStream() : null;
+        if (body == null) {
             connection.disconnect();
             throw new IOException(
                     switch (status) {
@@ -140,11 +144,11 @@ final class ExportClient implements Link.Network {
                         default -> "status " + status;
                     });
         }
-        try (InputStream in = connection.getInputStream();
+        try (InputStream in = body;
                 InputStream plain =
                         "gzip".equalsIgnoreCase(connection.getContentEncoding()) ? new GZIPInputStream(in) : in) {
             byte[] json = plain.readNBytes(ExportReader.MAX_ANSWER_BYTES + 1);
-            return new Download(connection.getHeaderField(HttpHeaders.ETAG), json);
+            return new Download(connection.getHeaderField(HttpHeaders.ETAG), json, whole);
         }
     }
 }

@@ -50,11 +50,12 @@ final class ExportReader {
     /**
      * Returns a list for each imported service.
      *
+     * @param whole which kind of export the status of the answer has announced
      * @throws IOException if the answer is no export, or exceeds a limit
      */
-    Map<String, List<ProxiedInstance>> read(byte[] answer) throws IOException {
+    Map<String, List<ProxiedInstance>> read(byte[] answer, boolean whole) throws IOException {
         omissions.clear();
-        Map<String, JsonNode> exported = services(answer);
+        Map<String, JsonNode> exported = services(answer, ExportServlet.field(whole));
         Map<String, List<ProxiedInstance>> services = new HashMap<>();
         int count = 0;
         int bytes = 0;
@@ -97,12 +98,12 @@ final class ExportReader {
         ignored.accept(service, reason);
     }
 
-    private static Map<String, JsonNode> services(byte[] answer) throws IOException {
+    private static Map<String, JsonNode> services(byte[] answer, String field) throws IOException {
         if (answer.length > MAX_ANSWER_BYTES) {
             throw new IOException("its answer has more than " + MAX_ANSWER_BYTES + " bytes");
         }
         try {
-            JsonNode services = JSON.readTree(answer).path("services");
+            JsonNode services = JSON.readTree(answer).path(field);
             if (services.isObject()) {
                 Map<String, JsonNode> byName = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
                 services.forEachEntry(byName::put);

@@ -40,7 +40,7 @@ final class Importer implements SmartLifecycle {
     /** Every offer travels to all members, so the changes of all imports are collected for this long after one. */
     private static final Duration BETWEEN_OFFERS = Duration.ofMillis(200);
 
-    private record Import(Link link, List<ServiceCopy> copies, Counter errors) {}
+    private record Import(Link link, Room room, List<ServiceCopy> copies, Counter errors) {}
 
     /** Needs no shutdown: each request has a time limit, and idle threads end. */
     private final Executor requests = Executors.newCachedThreadPool(new DaemonThreadFactory("gossip-request"));
@@ -71,7 +71,7 @@ final class Importer implements SmartLifecycle {
     private Import create(ImportSettings settings, Room room, SslBundles bundles, MeterRegistry meters) {
         Counter errors = Counter.builder("gossip.import.errors")
                 .description(
-                        "Requests to another cluster that failed, and how often an imported instance or service was left out")
+                        "Requests to another cluster that failed, and how often an imported instance or service was left out or not confirmed")
                 .tag("import", settings.name())
                 .register(meters);
         ExportReader reader = new ExportReader(settings, room, (service, reason) -> {
@@ -93,7 +93,7 @@ final class Importer implements SmartLifecycle {
         List<ServiceCopy> copies = settings.services().stream()
                 .map(service -> new ServiceCopy(settings.localName(service), settings.name()))
                 .toList();
-        return new Import(link, copies, errors);
+        return new Import(link, room, copies, errors);
     }
 
     @Override
@@ -111,13 +111,9 @@ final class Importer implements SmartLifecycle {
         Supplier<Map<String, List<ServiceCopy.Peer>>> peers = SingletonSupplier.of(this::peers);
         List<ProxiedInstance> all = new ArrayList<>();
         for (Import one : imports) {
+            one.copies.forEach(copy -> update(one, copy, peers, now));
+            ServiceCopy.fit(one.copies, one.room);
             for (ServiceCopy copy : one.copies) {
-                List<ProxiedInstance> listed = one.link.instancesOf(copy.service());
-                if (listed != null) {
-                    copy.confirm(listed, now - one.link.age().toMillis());
-                } else {
-                    copy.follow(peers.get().getOrDefault(copy.service(), List.of()), now);
-                }
                 String obstacle = obstacleTo(copy);
                 if (obstacle == null) {
                     all.addAll(copy.entries());
@@ -129,6 +125,19 @@ final class Importer implements SmartLifecycle {
         }
         if (offers.replace(Offers.Part.IMPORTS, all)) {
             offeredNanos = System.nanoTime();
+        }
+    }
+
+    private void update(Import one, ServiceCopy copy, Supplier<Map<String, List<ServiceCopy.Peer>>> peers, long now) {
+        Link.Listing whole = one.link.whole(copy.service());
+        if (whole != null) {
+            copy.confirm(whole.instances(), now - whole.age().toMillis());
+            return;
+        }
+        List<Link.Listing> partial = one.link.partial(copy.service());
+        copy.follow(peers.get().getOrDefault(copy.service(), List.of()), partial, now);
+        if (!partial.isEmpty() && copy.hasStale()) {
+            one.errors.increment(); // no request fails, and the age stays low, so nothing else raises an alert
         }
     }
 

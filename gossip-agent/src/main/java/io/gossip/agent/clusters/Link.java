@@ -21,8 +21,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Keeps asking one other cluster for its export. Each address of each URL counts as an exporter. The link stays with one of them
- * until that fails, because two learn of a change at different times. Without one, it asks all at once, so that a dead one
- * delays no other. Thread-safe; no lock is held while it waits for the network.
+ * for as long as that sends whole exports, because two learn of a change at different times. Without one, it asks all at once,
+ * so that a dead one delays no other, and collects their partial exports. Thread-safe; no lock is held while it waits for the network.
  */
 final class Link {
 
@@ -58,6 +58,9 @@ final class Link {
          */
         ExportClient.@Nullable Download next(@Nullable String known) throws IOException;
     }
+
+    /** The instances of one service in one answer. */
+    record Listing(List<ProxiedInstance> instances, Duration age) {}
 
     private record Heard(Map<String, List<ProxiedInstance>> services, long nanos) {}
 
@@ -137,6 +140,9 @@ final class Link {
         /** Why it was not chosen when it was last asked. */
         private @Nullable String problem;
 
+        /** Its last answer, if that was partial. */
+        private @Nullable Heard partial;
+
         Exporter(URI url, @Nullable InetAddress address) {
             this.address = address;
             this.name = url.getAuthority()
@@ -169,6 +175,8 @@ final class Link {
     private @Nullable String tag;
     private String digest = "";
     private volatile Heard heard;
+    private volatile long answeredNanos;
+    private volatile List<Heard> partials = List.of();
 
     /** Until when the list counts as confirmed. */
     private volatile long currentUntilNanos;
@@ -187,6 +195,7 @@ final class Link {
         this.countFailure = countFailure;
         this.nanoTime = nanoTime;
         this.heard = new Heard(Map.of(), nanoTime.getAsLong());
+        this.answeredNanos = heard.nanos;
         this.currentUntilNanos = heard.nanos;
         settings.urls().forEach(url -> hosts.add(new Host(url)));
         Collections.shuffle(hosts); // the first has a head start
@@ -218,13 +227,19 @@ final class Link {
             return;
         }
         long now = nanoTime.getAsLong();
+        if (download != null && !download.whole()) {
+            exporter.partial = new Heard(reader.read(download.json(), false), now);
+            answeredNanos = now;
+            passOver(exporter, "it is starting or has lost many members, and may be missing instances");
+            return;
+        }
         String latest = download == null ? digest : ExportServlet.tagOf(download.json());
         if (download == null || (chosen != null && latest.equals(digest))) {
             reader.unchanged();
             heard = new Heard(heard.services, now);
             exporter.restFrom(beganNanos);
         } else {
-            heard = new Heard(reader.read(download.json()), now);
+            heard = new Heard(reader.read(download.json(), true), now);
             digest = latest;
         }
         if (download != null) {
@@ -232,7 +247,11 @@ final class Link {
         }
         if (chosen == null) {
             chosen = exporter;
-            exporters().forEach(any -> any.problem = null);
+            for (Exporter any : exporters()) {
+                any.problem = null;
+                any.partial = null;
+            }
+            partials = List.of();
             if (now - currentUntilNanos >= 0) {
                 log.info(
                         "Importing {} from {} at {}",
@@ -241,12 +260,16 @@ final class Link {
                         exporter.name);
             }
         }
+        answeredNanos = now;
         currentUntilNanos = now + STALE_AFTER.toNanos();
     }
 
     private synchronized void failed(Exporter exporter, String reason) {
         if (isAwaited(exporter)) {
-            countFailure.run();
+            exporter.partial = null;
+            if (exporters().stream().allMatch(any -> any.partial == null)) {
+                countFailure.run(); // as with a whole export, one exporter that answers is enough
+            }
             passOver(exporter, reason);
         }
     }
@@ -255,11 +278,16 @@ final class Link {
         abandon();
         exporter.problem = reason;
         exporter.restFrom(nanoTime.getAsLong());
+        partials = exporters().stream()
+                .map(any -> any.partial)
+                .filter(Objects::nonNull)
+                .toList();
         if (hosts.stream().noneMatch(host -> host.exporters.isEmpty())
                 && exporters().stream().allMatch(any -> any.problem != null)) {
             complaints.warn(
                     "link",
-                    "Cannot import from " + settings.name() + ", and will keep trying: "
+                    (partials.isEmpty() ? "Cannot import from " : "Cannot get the whole list from ") + settings.name()
+                            + ", and will keep trying: "
                             + exporters().stream()
                                     .map(any -> any.name + " (" + any.problem + ")")
                                     .collect(Collectors.joining(", ")));
@@ -275,15 +303,30 @@ final class Link {
         chosen = null;
     }
 
-    /** Since the last answer, or since the start if there was none. */
+    /** Since the last whole or partial export, or since the start if there was none. */
     Duration age() {
-        long last = heard.nanos;
-        return Duration.ofNanos(nanoTime.getAsLong() - last);
+        return since(answeredNanos);
     }
 
-    /** The instances of a service, the same object until the export changes; null unless the link works. */
+    /** The whole list of a service, the same object until the export changes; null unless an exporter keeps confirming it. */
     @Nullable
-    List<ProxiedInstance> instancesOf(String localName) {
-        return nanoTime.getAsLong() - currentUntilNanos >= 0 ? null : heard.services.get(localName);
+    Listing whole(String localName) {
+        return nanoTime.getAsLong() - currentUntilNanos >= 0 ? null : listing(heard, localName);
+    }
+
+    /** What each exporter that sends partial exports knows of a service. */
+    List<Listing> partial(String localName) {
+        return partials.stream()
+                .map(one -> listing(one, localName))
+                .filter(one -> one.age.compareTo(STALE_AFTER) < 0)
+                .toList();
+    }
+
+    private Listing listing(Heard one, String localName) {
+        return new Listing(one.services.getOrDefault(localName, List.of()), since(one.nanos));
+    }
+
+    private Duration since(long nanos) {
+        return Duration.ofNanos(nanoTime.getAsLong() - nanos);
     }
 }

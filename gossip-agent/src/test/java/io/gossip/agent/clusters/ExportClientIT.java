@@ -10,6 +10,7 @@ import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsExchange;
 import com.sun.net.httpserver.HttpsParameters;
 import com.sun.net.httpserver.HttpsServer;
+import io.gossip.agent.internal.Http;
 import io.gossip.testing.Authority;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -29,6 +30,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.ssl.DefaultSslBundleRegistry;
 import org.springframework.boot.ssl.SslBundle;
@@ -126,6 +128,38 @@ class ExportClientIT {
         ProxySelector.setDefault(ProxySelector.of(new InetSocketAddress(InetAddress.getLoopbackAddress(), 1)));
 
         assertThat(client().addressesOf(url)).isEmpty();
+    }
+
+    @Test
+    void theDocumentOfTheStatus503IsAPartialExport() throws Exception {
+        URI url = serve(InetAddress.getLoopbackAddress(), exchange -> {
+            exchange.getResponseHeaders().add("Content-Type", "application/json");
+            exchange.getResponseHeaders().add("Content-Encoding", "GZIP");
+            exchange.sendResponseHeaders(503, 0);
+            exchange.getResponseBody().write(Http.gzip("{}".getBytes(UTF_8)));
+        });
+
+        ExportClient.Download download = client().to(url, null).next("known");
+
+        assertThat(download.whole()).isFalse();
+        assertThat(download.json()).asString(UTF_8).isEqualTo("{}");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"503, , '', is starting", "503, text/html, <html>, is starting", "502, application/json, {}, status 502"
+    })
+    void otherErrorsAreFailures(int status, String type, String body, String reason) throws Exception {
+        URI url = serve(InetAddress.getLoopbackAddress(), exchange -> {
+            if (type != null) {
+                exchange.getResponseHeaders().add("Content-Type", type);
+            }
+            exchange.sendResponseHeaders(status, body.isEmpty() ? -1 : 0);
+            exchange.getResponseBody().write(body.getBytes(UTF_8));
+        });
+
+        assertThatIOException()
+                .isThrownBy(() -> client().to(url, null).next(null))
+                .withMessageContaining(reason);
     }
 
     private ExportClient client() {

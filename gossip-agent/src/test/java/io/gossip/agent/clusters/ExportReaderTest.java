@@ -79,7 +79,8 @@ class ExportReaderTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"", "<html>", "{}", "[]", "null", "{'services':[]}", "{'services':{'billing':["})
+    @ValueSource(
+            strings = {"", "<html>", "{}", "[]", "null", "{'services':[]}", "{'live':{}}", "{'services':{'billing':["})
     void anAnswerThatIsNoExportDoesNotPassForAnEmptyOne(String answer) {
         assertThatIOException().isThrownBy(() -> read(answer)).withMessageContaining("no export");
     }
@@ -99,6 +100,6 @@ class ExportReaderTest {
 
     private Map<String, List<ProxiedInstance>> read(String json) throws IOException {
         return new ExportReader(WEST, room, (service, reason) -> ignored.add(service + ": " + reason))
-                .read(json.replace('\'', '"').getBytes(UTF_8));
+                .read(json.replace('\'', '"').getBytes(UTF_8), true);
     }
 }

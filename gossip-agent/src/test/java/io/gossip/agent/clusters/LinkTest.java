@@ -190,10 +190,10 @@ class LinkTest {
     void asksOnceASecondThroughAProxyThat(String fault) {
         byte[] json = bytes("{'services':" + billing("x") + "}");
         answers.put(1, known -> switch (fault) {
-            case "removes the tag" -> new ExportClient.Download(null, json);
-            case "invents tags" -> new ExportClient.Download("at " + nanos, json);
-            case "answers at once" -> known != null ? null : new ExportClient.Download("1", json);
-            default -> new ExportClient.Download("1", json);
+            case "removes the tag" -> new ExportClient.Download(null, json, true);
+            case "invents tags" -> new ExportClient.Download("at " + nanos, json, true);
+            case "answers at once" -> known != null ? null : new ExportClient.Download("1", json, true);
+            default -> new ExportClient.Download("1", json, true);
         });
         passSeconds(1);
         List<ProxiedInstance> first = instances();
@@ -211,7 +211,7 @@ class LinkTest {
         List<String> tags = new ArrayList<>();
         answers.put(1, known -> {
             tags.add(known);
-            return new ExportClient.Download(null, json);
+            return new ExportClient.Download(null, json, true);
         });
 
         passSeconds(1);
@@ -237,6 +237,49 @@ class LinkTest {
         assertThat(asked).hasSize(22);
     }
 
+    @Test
+    void collectsThePartialExportsOfAllExportersUntilOneIsWhole() {
+        answers.put(1, whole("old"));
+        passSeconds(1);
+        answers.putAll(Map.of(1, partial("x"), 2, partial("y")));
+
+        passSeconds(2);
+        assertThat(instances()).isNull();
+        assertThat(live()).containsExactlyInAnyOrder("x", "y");
+
+        answers.put(2, whole("z"));
+        passSeconds(1);
+        assertThat(ids()).containsExactly("z");
+        assertThat(live()).isEmpty();
+    }
+
+    @Test
+    void aPartialExportIsAnAnswerEvenIfItIsEmptyAndTheOtherExporterIsDown() {
+        answers.put(1, partial());
+        passSeconds(1);
+        failures = 0;
+        asked.clear();
+
+        passSeconds(600);
+
+        assertThat(link.age()).isLessThanOrEqualTo(Link.PAUSE);
+        assertThat(failures).isZero();
+        assertThat(asked).hasSize(1_200);
+    }
+
+    @Test
+    void aPartialExportEndsWhenItsExporterFailsOrHangs() {
+        answers.putAll(Map.of(1, partial("x"), 2, partial("y")));
+        passSeconds(1);
+
+        answers.remove(1);
+        passSeconds(1);
+        assertThat(live()).containsExactly("y");
+
+        nanos += Link.STALE_AFTER.toNanos();
+        assertThat(live()).isEmpty();
+    }
+
     private void passSeconds(int seconds) {
         long end = nanos + Duration.ofSeconds(seconds).toNanos();
         while (nanos - end < 0) {
@@ -253,7 +296,15 @@ class LinkTest {
     }
 
     private List<ProxiedInstance> instances() {
-        return link.instancesOf("billing-west");
+        Link.Listing whole = link.whole("billing-west");
+        return whole == null ? null : whole.instances();
+    }
+
+    private List<String> live() {
+        return link.partial("billing-west").stream()
+                .flatMap(one -> one.instances().stream())
+                .map(ProxiedInstance::id)
+                .toList();
     }
 
     private List<String> ids() {
@@ -272,6 +323,10 @@ class LinkTest {
         return document("{'services':" + billing(ids) + "}");
     }
 
+    private static Link.Requests partial(String... ids) {
+        return known -> new ExportClient.Download(null, bytes("{'live':" + billing(ids) + "}"), false);
+    }
+
     private static String billing(String... ids) {
         return Stream.of(ids)
                 .map(id -> "{'id':'" + id + "','host':'h','port':80,'secure':false}")
@@ -279,7 +334,7 @@ class LinkTest {
     }
 
     private static Link.Requests document(String json) {
-        return known -> json.equals(known) ? null : new ExportClient.Download(json, bytes(json));
+        return known -> json.equals(known) ? null : new ExportClient.Download(json, bytes(json), true);
     }
 
     private static byte[] bytes(String json) {

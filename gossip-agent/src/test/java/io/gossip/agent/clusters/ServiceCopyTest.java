@@ -6,6 +6,7 @@ import io.gossip.discovery.internal.ProxiedInstance;
 import io.gossip.spring.boot.internal.ImportedService;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -22,6 +23,9 @@ class ServiceCopyTest {
 
     private long millis = 1_800_000_000_000L;
     private final List<ServiceCopy> agents = new ArrayList<>(List.of(started(), started()));
+
+    /** What the agents with these numbers get in partial exports. */
+    private final Map<Integer, List<String>> partial = new HashMap<>();
 
     @Test
     void aListIsMarkedAsStaleAfterTenSecondsAndWithdrawnAfterAnHour() {
@@ -110,6 +114,102 @@ class ServiceCopyTest {
         }
     }
 
+    @Test
+    void aPartialExportAddsToTheListAndRemovesNothing() {
+        step(List.of("old", "both"), Set.of(0, 1));
+        partial.put(1, List.of("both", "new"));
+
+        after(Duration.ofSeconds(1));
+        assertThat(seen()).isEqualTo(Map.of("old", false, "both", false, "new", false));
+        after(Link.STALE_AFTER);
+        assertThat(seen()).isEqualTo(Map.of("old", true, "both", false, "new", false));
+        assertThat(agents).allMatch(ServiceCopy::hasStale);
+        List<List<ProxiedInstance>> before =
+                agents.stream().map(ServiceCopy::entries).toList();
+        after(Duration.ofMinutes(1));
+        assertThat(agents).extracting(ServiceCopy::entries).isEqualTo(before);
+
+        after(ServiceCopy.KEPT_FOR);
+        assertThat(seen()).isEqualTo(Map.of("both", false, "new", false));
+        assertThat(agents).noneMatch(ServiceCopy::hasStale);
+    }
+
+    @Test
+    void agentsDoNotKeepASightingFreshForEachOther() {
+        partial.put(0, List.of("x"));
+        after(Duration.ZERO);
+        partial.put(0, List.of());
+
+        after(Duration.ofSeconds(1));
+        assertThat(seen()).isEqualTo(Map.of("x", false));
+        after(Link.STALE_AFTER);
+        assertThat(seen()).isEqualTo(Map.of("x", true));
+        after(ServiceCopy.KEPT_FOR);
+        assertThat(seen()).isEmpty();
+    }
+
+    @Test
+    void aSightingOutlastsTheRestartOfTheAgentThatHasHeardIt() {
+        step(List.of("old"), Set.of(0, 1));
+        partial.put(0, List.of("new"));
+        after(Duration.ofMinutes(1));
+        partial.clear();
+
+        for (int i = 0; i < 2; i++) {
+            agents.set(i, started());
+            after(Duration.ofMinutes(1));
+        }
+
+        assertThat(seen()).isEqualTo(Map.of("old", true, "new", true));
+    }
+
+    @Test
+    void aWholeListOfAnyAgentEndsTheSightingsButHidesNoLiveInstance() {
+        partial.put(1, List.of("gone", "beyond"));
+        after(Duration.ZERO);
+        partial.put(1, List.of("beyond"));
+
+        millis += Duration.ofSeconds(13).toMillis();
+        step(List.of("x"), Set.of(0));
+        assertThat(seen()).isEqualTo(Map.of("x", false, "beyond", false));
+
+        step(List.of("x"), Set.of(0, 1));
+        assertThat(seen()).isEqualTo(Map.of("x", false));
+    }
+
+    @Test
+    void sightingsPushTheLongestUnconfirmedInstancesOutOfAFullImport() {
+        for (Room room : List.of(
+                new Room(3, 1_000_000), new Room(1_000, 3 * instance("a").bytes()))) {
+            ServiceCopy billing = started();
+            agents.clear();
+            agents.add(billing);
+            ServiceCopy stock = new ServiceCopy("stock-west", "west");
+            stock.confirm(
+                    List.of(new ProxiedInstance("stock-west", "d", "d", "", 80, false, "UP", 1, Map.of(), Map.of())),
+                    millis);
+
+            for (String id : List.of("a", "b", "c", "d")) {
+                partial.put(0, List.of(id));
+                after(Duration.ofSeconds(1));
+                stock.follow(List.of(), List.of(), millis);
+                ServiceCopy.fit(List.of(stock, billing), room);
+            }
+            assertThat(seen()).containsOnlyKeys("b", "c", "d");
+            after(Duration.ofSeconds(1));
+            stock.follow(List.of(), List.of(), millis);
+
+            assertThat(seen()).containsOnlyKeys("b", "c", "d");
+            assertThat(asPeer(stock).instances()).isEmpty();
+        }
+    }
+
+    /** No agent gets a whole list. */
+    private void after(Duration time) {
+        millis += time.toMillis();
+        step(List.of(), Set.of());
+    }
+
     /** Gives each agent a few turns. */
     private void step(List<String> truth, Set<Integer> linked) {
         for (int turn = 0; turn < 3 * agents.size(); turn++) {
@@ -128,6 +228,10 @@ class ServiceCopyTest {
                 agents.stream()
                         .filter(other -> !other.equals(agent))
                         .map(ServiceCopyTest::asPeer)
+                        .toList(),
+                Stream.ofNullable(partial.get(agents.indexOf(agent)))
+                        .map(ids -> new Link.Listing(
+                                ids.stream().map(ServiceCopyTest::instance).toList(), Duration.ZERO))
                         .toList(),
                 millis);
     }
