@@ -104,9 +104,8 @@ record Agent(String name, Path jar, Path directory) {
     }
 
     /** A sidecar in the cluster {@code west}. It exports {@code billing}, and a gateway in place of {@code ledger}. */
-    Running exporter(String seeds, String service, Backend backend, Path keystore) throws IOException {
-        return region(
-                "exporter", "west", seeds, keystore, """
+    Running exporter(String seeds, String service, int port, Backend backend, Path keystore) throws IOException {
+        return region("exporter", "west", seeds, keystore, """
                 gossip.zone=a
                 gossip.registration.service-name=%s
                 gossip.registration.metadata.version=3
@@ -116,10 +115,11 @@ record Agent(String name, Path jar, Path directory) {
                 gossip.agent.export.services=billing, ledger
                 gossip.agent.export.gateways.ledger=https://127.0.0.1:8443
                 gossip.agent.export.address=127.0.0.1
-                gossip.agent.export.port=0
+                gossip.agent.export.port=%d
                 gossip.agent.export.ssl-bundle=regions
                 gossip.agent.export.password=%s
-                """.formatted(service, backend.port(), MixedRegions.PASSWORD));
+                """.formatted(
+                        service, backend.port(), port, MixedRegions.PASSWORD));
     }
 
     /** An agent of the cluster {@code east}. Its import is named {@code by-old} or {@code by-new}. */

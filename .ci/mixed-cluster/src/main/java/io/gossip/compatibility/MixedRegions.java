@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.gossip.compatibility.Agent.Running;
+import java.net.URI;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -40,8 +41,8 @@ public final class MixedRegions {
 
         try (Backend backend = new Backend()) {
             backend.failChecks();
-            Running oldExporter = old.exporter("", "billing", backend, keystore);
-            Running newExporter = upgraded.exporter(oldExporter.address(), "ledger", backend, keystore);
+            Running oldExporter = old.exporter("", "billing", 0, backend, keystore);
+            Running newExporter = upgraded.exporter(oldExporter.address(), "ledger", 0, backend, keystore);
             for (Running exporter : List.of(oldExporter, newExporter)) {
                 exporter.export(AUTHORIZATION, BASIC).assertStatus(503, "GET", EXPORT, "");
             }
@@ -63,10 +64,37 @@ public final class MixedRegions {
             oldExporter.jvm().process().destroyForcibly();
             newExporter.jvm().process().destroyForcibly();
             compareImports(oldImporter, newImporter, "gossip-stale");
+
+            // Its seed is dead, so its export stays partial.
+            Http partial = newExporter.export(AUTHORIZATION, BASIC);
+            newExporter.jvm().awaitExitStatus();
+            Running alone = upgraded.exporter(
+                    oldExporter.address(), "ledger", URI.create(partial.url()).getPort(), backend, keystore);
+            assertIgnores(oldImporter, partial);
+            awaitService(List.of(oldImporter), "billing-by-old", "old-exporter:" + backend.port());
+            alone.jvm().process().destroyForcibly();
             MixedAgents.stop(oldImporter, newImporter);
         }
         System.out.println(
                 "Old and new agents import from each other, and the new ones offer all that the old ones do");
+    }
+
+    /** Returns when the importer has taken a partial export for a failure a few times. */
+    private static void assertIgnores(Running importer, Http exporter) throws Exception {
+        await().ignoreExceptions()
+                .untilAsserted(() -> assertThat(exporter.send("GET", EXPORT, "").body())
+                        .startsWith("{\"live\":{\"billing\":[],\"ledger\":[{"));
+        double before = errors(importer);
+        await().until(() -> errors(importer) >= before + 3);
+    }
+
+    private static double errors(Running importer) throws Exception {
+        return importer.web()
+                .get("/actuator/prometheus")
+                .lines()
+                .filter(line -> line.startsWith("gossip_import_errors_total"))
+                .mapToDouble(line -> Double.parseDouble(line.substring(line.lastIndexOf(' '))))
+                .sum();
     }
 
     /** The statuses, the headers that importers read, and the document. */
