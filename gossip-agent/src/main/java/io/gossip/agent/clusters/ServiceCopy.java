@@ -96,7 +96,6 @@ final class ServiceCopy {
         instances = listed;
         confirmedMillis = millis;
         heardMillis = millis;
-        sightings.clear();
         offer(new State(listed.stream().map(one -> new Marked(one, Mark.HEARD)).toList(), ImportedService.LINKED));
     }
 

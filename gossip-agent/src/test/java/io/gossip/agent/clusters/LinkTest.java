@@ -79,9 +79,12 @@ class LinkTest {
     void theFirstAnswerWinsAndALaterOneChangesNothing() {
         answers.putAll(Map.of(1, whole("1"), 2, whole("2")));
 
-        passSeconds(3);
-
-        assertThat(ids()).containsExactly(asked.get(0));
+        for (int i = 0; i < 60; i++) {
+            tick();
+            if (!asked.isEmpty()) {
+                assertThat(ids()).containsExactly(asked.get(0));
+            }
+        }
     }
 
     @Test
@@ -251,6 +254,12 @@ class LinkTest {
         passSeconds(1);
         assertThat(ids()).containsExactly("z");
         assertThat(live()).isEmpty();
+
+        answers.clear();
+        for (int i = 0; i < 60; i++) {
+            tick();
+            assertThat(live()).isEmpty();
+        }
     }
 
     @Test

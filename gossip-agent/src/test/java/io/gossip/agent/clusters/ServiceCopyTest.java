@@ -151,6 +151,7 @@ class ServiceCopyTest {
     @Test
     void aSightingOutlastsTheRestartOfTheAgentThatHasHeardIt() {
         step(List.of("old"), Set.of(0, 1));
+        after(Duration.ofMinutes(1));
         partial.put(0, List.of("new"));
         after(Duration.ofMinutes(1));
         partial.clear();
