@@ -43,7 +43,7 @@ final class Link {
         /** Empty if they are not known. May block. */
         List<InetAddress> addressesOf(URI url);
 
-        /** @param address null to leave it to each request */
+        /** Without an address, each request looks the host up. */
         Requests to(URI url, @Nullable InetAddress address);
     }
 
