@@ -14,9 +14,12 @@ import io.gossip.discovery.internal.ProxiedInstances;
 import io.gossip.spring.boot.internal.ImportedService;
 import io.gossip.testing.Authority;
 import io.gossip.testing.FreePorts;
+import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.TimeGauge;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.io.PrintStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -27,6 +30,8 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.KeyStore;
+import java.security.cert.Certificate;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -34,9 +39,11 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import javax.net.ssl.SSLSocket;
 import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -46,6 +53,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.logging.LogLevel;
 import org.springframework.boot.logging.LoggingSystem;
 import org.springframework.boot.ssl.SslBundles;
@@ -134,6 +142,54 @@ class SeveralClustersIT {
                 .containsPattern("billing-west +west-1 +http://127.0.0.1:8082 +stale");
         exporter(0);
         soon().until(() -> !ImportedService.isStale(imported().get(0).metadata()));
+    }
+
+    @Test
+    void anExporterThatRestartsWithoutAnInstanceIsHeardAndRemovesNothing() {
+        ConfigurableApplicationContext exporter = exporter(0);
+        MeterRegistry meters = agent(
+                        "east",
+                        imports("west", 0),
+                        List.of("agent.imports.west.urls=https://127.0.0.1:" + (ports + 1) + ",https://localhost:"
+                                + ports))
+                .getBean(MeterRegistry.class);
+        soon().until(() -> imported().size() == 1);
+        exporter.close();
+        offer("west", "other", 8080);
+        soon().until(() -> ImportedService.isStale(imported().get(0).metadata()));
+
+        exporter(0);
+
+        TimeGauge age = meters.get("gossip.import.age").timeGauge();
+        soon().until(() -> age.value(TimeUnit.SECONDS) < 10);
+        Counter errors = meters.get("gossip.import.errors").counter();
+        double before = errors.count();
+        soon().until(() -> errors.count() > before + 10);
+        assertThat(imported()).singleElement().matches(one -> ImportedService.isStale(one.metadata()));
+    }
+
+    @Test
+    void aLiveInstanceArrivesWhileItsExporterMissesTheOthers() {
+        ConfigurableApplicationContext exporter = exporter(0);
+        importer();
+        soon().until(() -> imported().size() == 1);
+        exporter.close();
+
+        agent(
+                "west",
+                exports(1, "billing"),
+                List.of(
+                        "seeds=127.0.0.1:" + (ports + 2),
+                        "node-name=sidecar",
+                        "agent.check=tcp://127.0.0.1:" + (ports + 1),
+                        "registration.service-name=billing"));
+
+        soon().untilAsserted(() -> assertThat(imported())
+                .extracting(one -> one.instanceId() + " " + ImportedService.isStale(one.metadata()))
+                .containsExactlyInAnyOrder("west-1 true", "sidecar false"));
+        exporter(0);
+        soon().untilAsserted(() ->
+                assertThat(imported()).extracting(ServiceInstance::instanceId).containsExactly("west-1"));
     }
 
     @Test
@@ -256,6 +312,41 @@ class SeveralClustersIT {
                                 "--spring.ssl.bundle.pem.ours.keystore.verify-keys=true",
                                 "--spring.ssl.bundle.pem.ours.keystore.private-key=file:" + folder.resolve(file))))
                 .withStackTraceContaining(reason);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"first", "second"})
+    void anExporterObeysTheAliasAndTheOptionsOfItsBundle(String alias) throws Exception {
+        Authority authority = new Authority("regions");
+        Files.writeString(folder.resolve("ca.crt"), authority.pem());
+        KeyStore keys = KeyStore.getInstance("PKCS12");
+        keys.load(null, null);
+        for (String name : List.of("first", "second")) {
+            Authority.Identity one = authority.issueFor(Authority.newKeys("EC", 256), "localhost");
+            keys.setKeyEntry(name, one.key(), "sesame".toCharArray(), new Certificate[] {one.certificate()});
+        }
+        try (OutputStream out = Files.newOutputStream(folder.resolve("two.p12"))) {
+            keys.store(out, "sesame".toCharArray());
+        }
+        String cipher = "TLS_ECDHE_ECDSA_WITH_AES_128_GCM_SHA256";
+        SslBundles bundles = agent(
+                        "west",
+                        exports(0, "billing"),
+                        List.of(
+                                "agent.export.ssl-bundle=two",
+                                "agent.export.password=sesame",
+                                "--spring.ssl.bundle.jks.two.keystore.location=file:" + folder.resolve("two.p12"),
+                                "--spring.ssl.bundle.jks.two.keystore.password=sesame",
+                                "--spring.ssl.bundle.jks.two.key.alias=" + alias,
+                                "--spring.ssl.bundle.jks.two.options.enabled-protocols=TLSv1.2",
+                                "--spring.ssl.bundle.jks.two.options.ciphers=UNKNOWN," + cipher))
+                .getBean(SslBundles.class);
+
+        try (SSLSocket socket = (SSLSocket)
+                bundles.getBundle("trust").createSslContext().getSocketFactory().createSocket("127.0.0.1", ports)) {
+            assertThat(socket.getSession().getPeerCertificates()[0]).isEqualTo(keys.getCertificate(alias));
+            assertThat(socket.getSession().getCipherSuite()).isEqualTo(cipher);
+        }
     }
 
     @Test

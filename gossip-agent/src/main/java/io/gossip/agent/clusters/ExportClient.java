@@ -5,23 +5,27 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.net.ConnectException;
 import java.net.HttpURLConnection;
+import java.net.InetAddress;
 import java.net.NoRouteToHostException;
+import java.net.Proxy;
+import java.net.ProxySelector;
 import java.net.SocketException;
 import java.net.URI;
+import java.net.UnknownHostException;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.zip.GZIPInputStream;
 import javax.net.ssl.HttpsURLConnection;
 import javax.net.ssl.SSLException;
-import javax.net.ssl.SSLSocketFactory;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.ssl.SslBundle;
 import org.springframework.boot.ssl.SslBundles;
 import org.springframework.http.HttpHeaders;
 
-/** Asks an {@link ExportServlet} for its next version. Used by one thread. */
-final class ExportClient {
+/** Reaches the {@link ExportServlet}s of one import. Thread-safe. */
+final class ExportClient implements Link.Network {
 
     private static final int TIMEOUT_MILLIS =
             (int) ExportServlet.LONGEST_WAIT.multipliedBy(2).toMillis();
@@ -29,15 +33,12 @@ final class ExportClient {
     /** The timeouts of a connection apply to each read, and would not end an answer that trickles in. */
     private static final Duration LONGEST_REQUEST = Duration.ofSeconds(15);
 
-    /** One version of an export. */
+    /** One version of an export; see {@link Export.View}. */
     @SuppressWarnings("ArrayRecordComponent") // never compared
-    record Download(@Nullable String tag, byte[] json) {}
+    record Download(@Nullable String tag, byte[] json, boolean whole) {}
 
     private final @Nullable String password;
-    private volatile SSLSocketFactory tls = HttpsURLConnection.getDefaultSSLSocketFactory();
-
-    /** Serves many requests, because a connection is kept alive just for the same factory. */
-    private ClosableSockets sockets = new ClosableSockets(tls);
+    private volatile ClientTls tls = ClientTls.ofTheJvm();
 
     ExportClient(ImportSettings settings, SslBundles bundles) {
         this.password = settings.password();
@@ -49,21 +50,39 @@ final class ExportClient {
     }
 
     private void use(SslBundle bundle) {
-        tls = bundle.createSslContext().getSocketFactory();
+        tls = ClientTls.of(bundle);
     }
 
-    /**
-     * Waits for the next version.
-     *
-     * @param known the tag of the version that this agent has; null to get an answer at once
-     * @return null if that version is still current
-     */
-    @Nullable
-    Download next(URI url, @Nullable String known) throws IOException {
-        if (!sockets.uses(tls)) {
-            sockets.close();
-            sockets = new ClosableSockets(tls);
+    @Override
+    public List<InetAddress> addressesOf(URI url) {
+        try {
+            // A proxy looks the name up itself, and may be the only one that can.
+            return ProxySelector.getDefault().select(url).get(0).type() == Proxy.Type.DIRECT
+                    ? List.of(InetAddress.getAllByName(url.getHost()))
+                    : List.of();
+        } catch (UnknownHostException reportedByTheRequest) {
+            return List.of();
         }
+    }
+
+    @Override
+    public Link.Requests to(URI url, @Nullable InetAddress address) {
+        return new Link.Requests() {
+            /** Serves many requests, because a connection is kept alive just for the same factory. */
+            private ClosableSockets sockets = new ClosableSockets(tls, address);
+
+            @Override
+            public @Nullable Download next(@Nullable String known) throws IOException {
+                if (!sockets.uses(tls)) {
+                    sockets.close();
+                    sockets = new ClosableSockets(tls, address);
+                }
+                return request(url, sockets, known);
+            }
+        };
+    }
+
+    private @Nullable Download request(URI url, ClosableSockets sockets, @Nullable String known) throws IOException {
         HttpsURLConnection connection = (HttpsURLConnection) url.toURL().openConnection();
         connection.setSSLSocketFactory(sockets);
         connection.setInstanceFollowRedirects(false);
@@ -78,9 +97,8 @@ final class ExportClient {
         }
         CompletableFuture<Void> end =
                 new CompletableFuture<Void>().orTimeout(LONGEST_REQUEST.toNanos(), TimeUnit.NANOSECONDS);
-        ClosableSockets used = sockets;
         var unused = end.exceptionally(late -> {
-            used.close();
+            sockets.close();
             return null;
         });
         try {
@@ -111,7 +129,11 @@ final class ExportClient {
         if (status == HttpURLConnection.HTTP_NOT_MODIFIED && waits) {
             return null;
         }
-        if (status != HttpURLConnection.HTTP_OK) {
+        boolean whole = status == HttpURLConnection.HTTP_OK;
+        boolean partial = status == HttpURLConnection.HTTP_UNAVAILABLE
+                && String.valueOf(connection.getContentType()).startsWith("application/json");
+        InputStream body = whole ? connection.getInputStream() : partial ? connection.getErrorStream() : null;
+        if (body == null) {
             connection.disconnect();
             throw new IOException(
                     switch (status) {
@@ -122,10 +144,11 @@ final class ExportClient {
                         default -> "status " + status;
                     });
         }
-        try (InputStream in = connection.getInputStream();
-                InputStream plain = "gzip".equals(connection.getContentEncoding()) ? new GZIPInputStream(in) : in) {
+        try (InputStream in = body;
+                InputStream plain =
+                        "gzip".equalsIgnoreCase(connection.getContentEncoding()) ? new GZIPInputStream(in) : in) {
             byte[] json = plain.readNBytes(ExportReader.MAX_ANSWER_BYTES + 1);
-            return new Download(connection.getHeaderField(HttpHeaders.ETAG), json);
+            return new Download(connection.getHeaderField(HttpHeaders.ETAG), json, whole);
         }
     }
 }
