@@ -142,7 +142,7 @@ class ClusterPageIT {
                     .contains("billing-west: 0 instances from west, up to date, through 1 of 1 agent")
                     .containsPattern(
                             "billing-south: 0 instances from &lt;i&gt;south, stale, last confirmed \\d min ago")
-                    .contains("No agent hears from the cluster &lt;i&gt;south")
+                    .contains("No agent gets a whole list from the cluster &lt;i&gt;south")
                     .contains("The instances of prices in the zone a get 3 times the average")
                     .contains("Set gossip.loadbalancer.zone-overload")
                     .contains("<b>legacy</b>", ">old-client<")
@@ -191,13 +191,15 @@ class ClusterPageIT {
     /** A real merge takes clusters that have run for ten seconds, so the state is made up. */
     @Test
     @Tag("slow")
-    void aLaterWarningDoesNotHideThatTwoClustersHaveMerged(@TempDir Path directory) throws Exception {
+    void aLaterWarningHidesNeitherAMergeNorThatUdpIsBlocked(@TempDir Path directory) throws Exception {
         Optional<Chromium> browser = Chromium.find();
         assumeTrue(browser.isPresent(), "no Chromium on the path, so the page cannot be tested");
         String state = """
                 {"time": "2030-01-01T12:30:00Z", "cluster": {
                   "self": {"name": "web1", "state": "alive", "warnings": [
                     {"time": "2030-01-01T12:29:00Z", "text": "A later problem. Check it"},
+                    {"time": "2030-01-01T12:25:00Z", "text": "'%1$s' answers over TCP but not over UDP: check that no \
+                firewall drops UDP packets to 10.0.0.8:7946"},
                     {"time": "2030-01-01T12:00:00Z", "text": "Two clusters that did not know each other have merged: \
                 'a. %1$s' met the other one at 10.0.0.7:7946. Calls can now cross between them. If they should stay apart, \
                 restart one of them with a label of its own"}]},
@@ -228,6 +230,7 @@ class ClusterPageIT {
             assertThat(page)
                     .contains("<title>Two clusters that did not know each other have merged", "<b>A later problem</b>")
                     .contains("'a. &lt;img src=x", "met the other one at 10.0.0.7:7946", "with a label of its own")
+                    .contains("' answers over TCP but not over UDP</b>", "callers may miss a new instance")
                     .containsPattern("web2 \\(&lt;img [^)]*\\) and web3 failed")
                     .doesNotContain("<img");
         } finally {

@@ -7,13 +7,17 @@ export const isPresent = member => member.state === "alive" || member.state === 
 export const hasFailed = member => member.state === "failed";
 export const REASONS = { silent: "no answer", refused: "its host refuses connections", withdrew: "it withdrew by itself" };
 const COMPARE_CERTIFICATES = "Compare gossip.ssl.bundle: all nodes need a valid certificate from an authority that the others trust.";
+const WITHOUT_UDP = "Without UDP, callers may miss a new instance for a minute or more, and keep avoiding one that has recovered.";
+const OPEN_UDP = "Open the gossip port for UDP in both directions.";
 const MERGED = "Two clusters that did not know each other have merged"; // how the warning of serf/Mergers begins
+const TCP_ALONE = " answers over TCP but not over UDP"; // in the warning of memberlist's Probe, which repeats it every ten minutes
 
 /* Returns {level, title, cause, advice} for each problem, the most important one first. */
 export function findings({ now, self, members, present, history, views, expectedMembers, certificate, avoided, overloadedZones, imports }) {
   const found = [];
   const add = (level, title, cause, advice) => found.push({ level, title, cause, advice });
-  const isMerger = ({ text }) => text.startsWith(MERGED), warnings = (self.warnings ?? []).filter(warning => !isMerger(warning));
+  const isMerger = ({ text }) => text.startsWith(MERGED), lacksUdp = ({ text }) => text.includes(TCP_ALONE);
+  const warnings = (self.warnings ?? []).filter(warning => !isMerger(warning) && !lacksUdp(warning));
 
   if (self.state && self.state !== "alive") {
     add("warn", "This node " + (self.state === "leaving" ? "is leaving the cluster" : "has left the cluster"),
@@ -62,6 +66,11 @@ export function findings({ now, self, members, present, history, views, expected
     if (failed.length === 1) add("bad", withServices(last) + " failed " + when + ": " + explain(last, history), ...causeOfOne(last, members.length));
     else add("bad", names(failed.map(withServices)) + " failed, the last one " + when, ...causeOfSeveral(failed, present));
   }
+  const withoutUdp = (self.warnings ?? []).find(warning => lacksUdp(warning) && now - Date.parse(warning.time) < 11 * MINUTE);
+  if (withoutUdp) {
+    const member = withoutUdp.text.slice(0, withoutUdp.text.lastIndexOf(TCP_ALONE));
+    add("bad", member + TCP_ALONE, "A firewall drops UDP. " + WITHOUT_UDP, OPEN_UDP);
+  }
   const warning = warnings.find(({ time }) => now - Date.parse(time) < 10 * MINUTE);
   if (warning && !self.isolated) {
     const [problem, ...rest] = warning.text.split(/\. /), isAdvice = sentence => /^(Set|Check|Give|If) /.test(sentence);
@@ -99,8 +108,9 @@ export function findings({ now, self, members, present, history, views, expected
 
   const unheard = new Set((imports ?? []).filter(({ linked }) => linked === 0).map(({ cluster }) => cluster));
   for (const cluster of [...unheard].slice(0, 10)) {
-    add("warn", "No agent hears from the cluster " + cluster + ", so its imported instances may be out of date",
-      "The link is down, its exporting agents are down, or a password or certificate is wrong.", "Look at the log of an importing agent.");
+    add("warn", "No agent gets a whole list from the cluster " + cluster + ", so its imported instances may be out of date",
+      "The link is down, a password or certificate is wrong, or its exporting agents are down, are starting or have lost many members.",
+      "Look at the log of an importing agent.");
   }
 
   const differing = views.filter(view => view.answered && !view.agrees);
@@ -110,9 +120,8 @@ export function findings({ now, self, members, present, history, views, expected
       "Check the network of these members, and open the gossip port for UDP and TCP.");
   }
   const silent = views.filter(view => !view.answered);
-  if (lasts("silence", silent.length > 0 && !warning)) {
-    add("warn", sentence(silent, "does", "do") + " not answer this node over UDP", "Lost packets, or a firewall that drops UDP.",
-      "Open the gossip port for UDP in both directions.");
+  if (lasts("silence", silent.length > 0 && !warning && !withoutUdp)) {
+    add("warn", sentence(silent, "does", "do") + " not answer this node over UDP", "Lost packets, or a firewall that drops UDP. " + WITHOUT_UDP, OPEN_UDP);
   }
   const unhealthy = [{ member: self.name, healthScore: self.healthScore }, ...views].filter(view => view.healthScore > 0 && present.length > 1);
   if (lasts("health", unhealthy.length > 0)) {
