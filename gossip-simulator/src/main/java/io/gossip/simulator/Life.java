@@ -83,7 +83,7 @@ public final class Life {
                 .orElse(null);
         this.pod = simulation
                 .pods()
-                .map(pods -> new Pod(pods, host.name() + "#" + number, host.index(), config, environment))
+                .map(pods -> new Pod(pods, host.name() + "#" + number, host.index(), config, environment, transport))
                 .orElse(null);
         if (pod != null) {
             this.node = null;

@@ -27,9 +27,9 @@ public record Bridge(Targets targets) implements Fault {
                 (left.size() > right.size() ? right : left).add(host.address());
             }
         }
-        return simulation
-                .network()
-                .add(Links.cut((from, to) ->
+        return Links.obstruct(
+                simulation,
+                Links.cut((from, to) ->
                         (left.contains(from) && right.contains(to)) || (right.contains(from) && left.contains(to))));
     }
 

@@ -2,11 +2,13 @@ package io.gossip.simulator.faults;
 
 import io.gossip.runtime.Subscription;
 import io.gossip.simulator.Host;
+import io.gossip.simulator.Life;
 import io.gossip.simulator.Simulation;
 import io.gossip.virtual.Fate;
 import io.gossip.virtual.LinkRule;
 import io.gossip.virtual.VirtualNetwork.Packet;
 import java.net.InetSocketAddress;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
@@ -59,6 +61,19 @@ public record Links(@Nullable Targets from, @Nullable Targets to) {
             public boolean streamsPass(InetSocketAddress from, InetSocketAddress to) {
                 return !links.include(from, to);
             }
+        };
+    }
+
+    /** Adds a rule that keeps streams from some hosts, and so the calls of pods too, which the network does not carry. */
+    static Subscription obstruct(Simulation simulation, LinkRule rule) {
+        Subscription streams = simulation.network().add(rule);
+        Optional<Subscription> calls = simulation.running().stream()
+                .findAny()
+                .flatMap(Life::pod)
+                .map(pod -> pod.all().obstruct(rule));
+        return () -> {
+            streams.close();
+            calls.ifPresent(Subscription::close);
         };
     }
 

@@ -70,7 +70,7 @@ public record Partition(Targets targets, Traffic traffic, Direction direction, b
     @Override
     public Subscription begin(Simulation simulation, RandomGenerator random) {
         Set<InetSocketAddress> inside = Links.addresses(targets, simulation, random);
-        return simulation.network().add(new LinkRule() {
+        return Links.obstruct(simulation, new LinkRule() {
             @Override
             public void packet(Packet packet, Fate fate) {
                 if (traffic != Traffic.TCP && cuts(packet.from(), packet.to())) {

@@ -17,7 +17,7 @@ public record Refusal(Links links) implements Fault {
     @Override
     public Subscription begin(Simulation simulation, RandomGenerator random) {
         Links.Picked picked = links.pick(simulation, random);
-        return simulation.network().add(new LinkRule() {
+        return Links.obstruct(simulation, new LinkRule() {
             @Override
             public boolean refusesStream(InetSocketAddress from, InetSocketAddress to) {
                 return picked.include(from, to);

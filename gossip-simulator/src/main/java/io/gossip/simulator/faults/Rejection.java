@@ -19,7 +19,7 @@ record Rejection(Links links) implements Fault {
     @Override
     public Subscription begin(Simulation simulation, RandomGenerator random) {
         Links.Picked picked = links.pick(simulation, random);
-        return simulation.network().add(new LinkRule() {
+        return Links.obstruct(simulation, new LinkRule() {
             @Override
             public void packet(Packet packet, Fate fate) {
                 if (picked.include(packet.from(), packet.to())) {

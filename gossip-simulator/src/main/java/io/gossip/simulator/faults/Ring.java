@@ -28,7 +28,7 @@ public record Ring(int reach) implements Fault {
     public Subscription begin(Simulation simulation, RandomGenerator random) {
         Map<InetSocketAddress, Integer> places = new HashMap<>();
         simulation.running().forEach(life -> places.put(life.host().address(), places.size()));
-        return simulation.network().add(Links.cut((from, to) -> {
+        return Links.obstruct(simulation, Links.cut((from, to) -> {
             Integer here = places.get(from);
             Integer there = places.get(to);
             if (here == null || there == null) {

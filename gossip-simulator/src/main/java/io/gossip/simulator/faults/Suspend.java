@@ -25,7 +25,8 @@ record Suspend(Targets targets, boolean unnoticed) implements Fault {
         List<Life> lives = targets.lives(simulation, random);
         Set<InetSocketAddress> away =
                 lives.stream().map(life -> life.host().address()).collect(Collectors.toSet());
-        Subscription cut = simulation.network().add(Links.cut((from, to) -> away.contains(from) || away.contains(to)));
+        Subscription cut =
+                Links.obstruct(simulation, Links.cut((from, to) -> away.contains(from) || away.contains(to)));
         List<VirtualEventLoop> loops = lives.stream().map(Life::loop).toList();
         loops.forEach(unnoticed ? VirtualEventLoop::suspend : VirtualEventLoop::pause);
         return () -> {

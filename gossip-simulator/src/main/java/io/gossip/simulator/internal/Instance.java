@@ -1,6 +1,7 @@
 package io.gossip.simulator.internal;
 
 import io.gossip.virtual.VirtualTime;
+import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -12,6 +13,7 @@ public final class Instance {
     private final String id;
     private final String service;
     private final String member;
+    private final InetSocketAddress address;
     private final boolean proxied;
 
     private long changedAtNanos;
@@ -19,11 +21,12 @@ public final class Instance {
     private boolean withdrawn;
     private @Nullable Long leftAtNanos;
 
-    Instance(VirtualTime time, String id, String service, String member, boolean proxied) {
+    Instance(VirtualTime time, String id, String service, String member, InetSocketAddress address, boolean proxied) {
         this.time = time;
         this.id = id;
         this.service = service;
         this.member = member;
+        this.address = address;
         this.proxied = proxied;
         this.changedAtNanos = time.nanoTime();
     }
@@ -41,6 +44,11 @@ public final class Instance {
     /** {@return the name of the member that announces it} */
     public String member() {
         return member;
+    }
+
+    /** {@return the address of that member} */
+    public InetSocketAddress address() {
+        return address;
     }
 
     /** {@return whether that member is an agent, which offers it for another process} */

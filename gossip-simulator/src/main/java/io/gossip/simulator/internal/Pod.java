@@ -12,29 +12,40 @@ import io.gossip.memberlist.MemberlistMetrics;
 import io.gossip.serf.Member;
 import io.gossip.serf.Serf;
 import io.gossip.serf.SerfConfig;
+import io.gossip.virtual.VirtualEventLoop;
+import io.gossip.virtual.VirtualTransport;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
  * An application that uses its node as in production: through {@link Serf} with the default timeouts, and through a {@link ServiceCatalog}.
- * It is an instance of one service, calls the first service, and may be an agent for other processes.
+ * Unless it is a {@linkplain Pods#JOB job}, it is an instance of one service, and calls the other pods as the starter does: it keeps idle
+ * connections to them, and probes a member after a failed call. It may also be an agent for other processes.
  */
 public final class Pod {
 
+    /** A call that gets no answer fails after this time. */
+    public static final Duration CALL_TIMEOUT = Duration.ofSeconds(1);
+
+    private static final Duration BETWEEN_CALLS = Duration.ofMillis(250);
     private static final int SERVICES = 4;
-    private static final String CALLED = "service0";
     private static final int PORT = 8080;
 
-    /** Often enough to keep the idle connections to the called instances. */
-    private static final Duration BETWEEN_CALLS = Duration.ofSeconds(5);
+    /** Idle connections are expensive to simulate, so a pod that calls more instances than this keeps those to one service alone. */
+    private static final int MOST_WATCHED = 12;
+
+    private static final String WATCHED = "service0";
 
     private final Pods pods;
-    private final Environment environment;
+    private final VirtualEventLoop loop;
+    private final boolean job;
     private final Instance own;
     private final CompletableFuture<Serf> started;
 
@@ -53,28 +64,103 @@ public final class Pod {
      * @param host the number of its host, which decides its service
      * @param config the settings of the membership layer
      * @param environment where the node runs
+     * @param transport that of the environment
      */
-    public Pod(Pods pods, String id, int host, MemberlistConfig config, Environment environment) {
+    public Pod(
+            Pods pods,
+            String id,
+            int host,
+            MemberlistConfig config,
+            Environment environment,
+            VirtualTransport transport) {
         this.pods = pods;
-        this.environment = environment;
-        this.own = pods.add(id, "service" + host % SERVICES, config.name(), false);
-        Map<String, String> tags =
-                Map.of(ServiceTags.SERVICE, own.service(), ServiceTags.PORT, "" + PORT, ServiceTags.ID, id);
+        this.loop = transport.eventLoop();
+        this.job = config.name().startsWith(Pods.JOB);
+        this.own = new Instance(
+                pods.time(), id, "service" + host % SERVICES, config.name(), transport.localAddress(), false);
+        Map<String, String> tags = job
+                ? Map.of()
+                : Map.of(ServiceTags.SERVICE, own.service(), ServiceTags.PORT, "" + PORT, ServiceTags.ID, id);
         this.started = Serf.start(
                 SerfConfig.builder(config).tags(tags).build(), environment, MemberlistMetrics.NONE, List.of());
         after(started, () -> {
             catalog = new ServiceCatalog(started.join());
-            call();
+            if (!job) {
+                call();
+            }
         });
+        if (!job) {
+            pods.add(own);
+            pods.begun(own.address(), this);
+        }
     }
 
     private void call() {
-        if (!ended) {
-            catalog()
-                    .instances(CALLED)
-                    .forEach(called -> started.join().processWatch().keep(called.member()));
-            environment.loop().schedule(BETWEEN_CALLS.toNanos(), this::call);
+        if (ended) {
+            return;
         }
+        Serf serf = started.join();
+        List<Instance> called = called();
+        for (Instance instance : called) {
+            if (called.size() <= MOST_WATCHED || instance.service().equals(WATCHED)) {
+                serf.processWatch().keep(instance.member());
+            }
+            if (replyOf(instance) != Reply.ANSWER) {
+                loop.schedule(CALL_TIMEOUT.toNanos(), () -> serf.probeNow(instance.member()));
+            }
+        }
+        loop.schedule(BETWEEN_CALLS.toNanos(), this::call);
+    }
+
+    /** {@return the instances of other pods in the catalog} */
+    public List<Instance> listed() {
+        return others(listed -> true);
+    }
+
+    /** {@return those of them that it does not avoid} */
+    public List<Instance> called() {
+        return others(listed -> !avoids(listed));
+    }
+
+    private List<Instance> others(Predicate<ServiceInstance> wanted) {
+        Catalog current = catalog();
+        List<Instance> others = new ArrayList<>();
+        for (String service : current.services()) {
+            for (ServiceInstance listed : current.instances(service)) {
+                Instance instance = pods.instance(listed.instanceId());
+                if (instance != own && !instance.isProxied() && wanted.test(listed)) {
+                    others.add(instance);
+                }
+            }
+        }
+        return others;
+    }
+
+    /**
+     * {@return what becomes of a call that this pod makes now}
+     *
+     * @param instance that of another pod
+     */
+    public Reply replyOf(Instance instance) {
+        return pods.call(own.address(), instance);
+    }
+
+    /** {@return whether it makes calls at the moment} */
+    public boolean isCalling() {
+        return !job && isServing() && !isPaused();
+    }
+
+    boolean isPaused() {
+        return loop.isPaused();
+    }
+
+    boolean offers(String service) {
+        return own.service().equals(service);
+    }
+
+    /** {@return all pods of the simulation} */
+    public Pods all() {
+        return pods;
     }
 
     /** {@return what this application can call; the same object until that changes} */
@@ -121,7 +207,14 @@ public final class Pod {
         }
         for (int i = Math.max(1, count - registered.size()); i > 0; i--) {
             int number = ++registrations;
-            Instance added = pods.add(own.id() + "/" + number, "legacy" + number % SERVICES, own.member(), true);
+            Instance added = new Instance(
+                    pods.time(),
+                    own.id() + "/" + number,
+                    "legacy" + number % SERVICES,
+                    own.member(),
+                    own.address(),
+                    true);
+            pods.add(added);
             String host =
                     "legacy" + number + ".host" + Integer.toHexString(own.id().hashCode());
             registered.put(
@@ -176,6 +269,7 @@ public final class Pod {
     /** Notes that the process has ended. */
     public void end() {
         ended = true;
+        pods.ended(own.address(), this);
         own.killed();
         registered.keySet().forEach(Instance::end);
     }
