@@ -44,6 +44,7 @@ final class RecordText {
             Leave.class,
             Deploy.class,
             Join.class,
+            Guests.class,
             Restart.class,
             RollOut.class,
             KeyRotation.class,
