@@ -122,7 +122,7 @@ final class RunText {
                         .toList();
     }
 
-    private static <E extends Enum<E>> E oneOf(E[] values, String name) {
+    static <E extends Enum<E>> E oneOf(E[] values, String name) {
         for (E value : values) {
             if (name(value).equals(name)) {
                 return value;

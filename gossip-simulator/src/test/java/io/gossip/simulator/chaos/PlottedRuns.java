@@ -1,0 +1,21 @@
+package io.gossip.simulator.chaos;
+
+import io.gossip.simulator.Chance;
+import io.gossip.simulator.faults.FaultScript;
+import java.time.Duration;
+
+/** Runs with catalogs that consist of one {@link Plot}. */
+final class PlottedRuns {
+
+    private static final int MOST_NODES = 100;
+
+    private PlottedRuns() {}
+
+    /** The cluster has settled when the story begins. Times count from its start, so that they are the same for every engine. */
+    static ChaosRun drawn(Plot plot, int nodes, long seed) {
+        Draw draw = new Draw(new Chance(seed).stream("plot", nodes), nodes);
+        Duration begin = draw.time(70_000, 100_000);
+        FaultScript script = new FaultScript(plot.faults(draw, MOST_NODES, begin));
+        return new ChaosRun(seed, nodes, script, ChaosSettings.ofPods(script, true));
+    }
+}
