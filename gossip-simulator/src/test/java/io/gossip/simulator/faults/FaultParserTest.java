@@ -112,6 +112,8 @@ class FaultParserTest {
                 "leave 100%",
                 "leave n1 moved",
                 "join 10 1s",
+                "guests 10 0s 15s jobs",
+                "guests 97 300ms 1m leaving",
                 "restart 100% 5s 10s",
                 "meta 30% 512",
                 "flip 20s 20s partition 50%",

@@ -135,6 +135,19 @@ class HostFaultsTest {
         assertThat(world.simulation.running()).extracting(Life::name).containsExactly("n1", "n2-2", "n3-2", "n4", "n5");
     }
 
+    @ParameterizedTest
+    @CsvSource({"'', DEAD", "leaving, LEFT"})
+    void guestsGoAfterTheirStayOrWhenTheFaultEnds(String how, NodeState afterwards) {
+        var guests = world.begin("guests 3 15s 10s " + how);
+        world.advance("20s");
+        assertThat(world.state("n1", "n6")).isEqualTo(afterwards);
+        assertThat(world.state("n1", "n7")).isEqualTo(NodeState.ALIVE);
+        guests.close();
+        assertThat(world.simulation.running()).hasSize(5);
+        world.advance("15s");
+        assertThat(world.simulation.running()).hasSize(5);
+    }
+
     @Test
     void swappedProcessesKeepTheirNamesAndGetEachOthersAddresses() {
         List<InetSocketAddress> before =
