@@ -10,7 +10,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * The kinds of story with a single theme. In the first ones, instances end, and callers should notice that soon. From {@link #REJECTED} on,
+ * The kinds of story with a single theme. In the first ones, instances end, and callers should notice that soon. From {@link #FIREWALL_OUT} on,
  * the pod on the last host or the network is in trouble, and callers should go on calling the instances that answer. Where a theme lasts, a
  * healthy host goes down in the middle of it, because a safeguard against wrong guesses can also hide a real failure.
  */
@@ -25,8 +25,8 @@ enum Plot {
     SCALE_LEAVING,
     SCALE_VANISHING,
     DEPLOYMENT,
-    REJECTED,
-    REJECTING,
+    FIREWALL_OUT,
+    FIREWALL_IN,
     CUT_OFF,
     UNHEARD,
     DEAF,
@@ -38,6 +38,11 @@ enum Plot {
     /** Longer than a leave takes. */
     static final Duration LEAVE = Duration.ofSeconds(12);
 
+    /** No story lasts longer. */
+    static final Duration LONGEST = Duration.ofMinutes(7);
+
+    private static final int MOST_GUESTS = 100;
+
     /**
      * Draws a story of this kind.
      *
@@ -45,7 +50,7 @@ enum Plot {
      * @param at when the story begins
      */
     List<TimedFault> faults(Draw draw, int most, Duration at) {
-        return FaultScript.parse(text(draw, Math.max(1, most - draw.nodes()))).faults().stream()
+        return FaultScript.parse(text(draw, Math.max(1, Math.min(MOST_GUESTS, most - draw.nodes())))).faults().stream()
                 .map(timed -> new TimedFault(at.plus(timed.at()), timed.lasts(), timed.fault()))
                 .toList();
     }
@@ -53,7 +58,7 @@ enum Plot {
     private String text(Draw draw, int room) {
         String last = "n" + draw.nodes();
         Duration outage = draw.time(20_000, 120_000);
-        Duration minutes = draw.time(240_000, 420_000);
+        Duration minutes = draw.time(240_000, (int) LONGEST.toMillis());
         return switch (this) {
             case KILLED_PROCESS -> words("kill", last, "for 0s");
             case LOST_HOST -> words("kill", last, "silent for 0s");
@@ -81,8 +86,8 @@ enum Plot {
                         "silent replaced for",
                         pause.multipliedBy(draw.nodes()).plus(LEAVE));
             }
-            case REJECTED -> withVictim(draw, outage, "reject from", last, "to", draw.oneOf("50%", "75%", "100%"));
-            case REJECTING -> withVictim(draw, outage, "reject from", draw.oneOf("50%", "75%", "100%"), "to", last);
+            case FIREWALL_OUT -> withVictim(draw, outage, "reject from", last, "to", draw.oneOf("50%", "75%", "100%"));
+            case FIREWALL_IN -> withVictim(draw, outage, "reject from", draw.oneOf("50%", "75%", "100%"), "to", last);
             case CUT_OFF -> withVictim(draw, outage, "partition", last);
             case UNHEARD -> withVictim(draw, outage, "partition", last, draw.oneOf("", "udp"), "out");
             case DEAF -> withVictim(draw, outage, "partition", last, draw.oneOf("", "udp"), "in");

@@ -15,7 +15,6 @@ import io.gossip.serf.SerfConfig;
 import io.gossip.virtual.VirtualEventLoop;
 import io.gossip.virtual.VirtualTransport;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -43,6 +42,9 @@ public final class Pod {
 
     private static final String WATCHED = "service0";
 
+    /** Kept until the catalog or the watch changes, because it is needed many times a second. */
+    private record Choice(Catalog catalog, long watchVersion, List<Instance> listed, List<Instance> called) {}
+
     private final Pods pods;
     private final VirtualEventLoop loop;
     private final boolean job;
@@ -53,6 +55,7 @@ public final class Pod {
     private final Map<Instance, ProxiedInstance> registered = new LinkedHashMap<>();
 
     private @Nullable ServiceCatalog catalog;
+    private Choice choice = new Choice(Catalog.EMPTY, 0, List.of(), List.of());
     private int registrations;
     private boolean ended;
 
@@ -114,26 +117,31 @@ public final class Pod {
 
     /** {@return the instances of other pods in the catalog} */
     public List<Instance> listed() {
-        return others(listed -> true);
+        return choice().listed;
     }
 
     /** {@return those of them that it does not avoid} */
     public List<Instance> called() {
-        return others(listed -> !avoids(listed));
+        return choice().called;
     }
 
-    private List<Instance> others(Predicate<ServiceInstance> wanted) {
+    @SuppressWarnings("ReferenceEquality") // the catalog is the same object until it changes
+    private Choice choice() {
         Catalog current = catalog();
-        List<Instance> others = new ArrayList<>();
-        for (String service : current.services()) {
-            for (ServiceInstance listed : current.instances(service)) {
-                Instance instance = pods.instance(listed.instanceId());
-                if (instance != own && !instance.isProxied() && wanted.test(listed)) {
-                    others.add(instance);
-                }
-            }
+        long version = catalog == null ? 0 : started.join().processWatch().version();
+        if (current != choice.catalog || version != choice.watchVersion) {
+            choice = new Choice(current, version, others(current, any -> true), others(current, any -> !avoids(any)));
         }
-        return others;
+        return choice;
+    }
+
+    private List<Instance> others(Catalog current, Predicate<ServiceInstance> wanted) {
+        return current.services().stream()
+                .flatMap(service -> current.instances(service).stream())
+                .filter(wanted)
+                .map(listed -> pods.instance(listed.instanceId()))
+                .filter(instance -> instance != own && !instance.isProxied())
+                .toList();
     }
 
     /**

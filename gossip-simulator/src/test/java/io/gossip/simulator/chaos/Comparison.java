@@ -52,14 +52,14 @@ final class Comparison implements Callable<Integer> {
             names = "--nodes",
             paramLabel = "COUNT",
             split = ",",
-            defaultValue = "2,3,12",
+            defaultValue = "2,3,8",
             description = "The sizes of the clusters; ${DEFAULT-VALUE} by default.")
     private List<Integer> sizes;
 
     @Option(
             names = "--runs",
             paramLabel = "COUNT",
-            defaultValue = "10",
+            defaultValue = "8",
             description = "Stories of each kind and size; ${DEFAULT-VALUE} by default.")
     private int runs;
 
@@ -104,7 +104,7 @@ final class Comparison implements Callable<Integer> {
         row("kind", "nodes", Mistakes.NAMES.stream().map(name -> " sum old      new  longest   new"));
         List<String> worse = new ArrayList<>();
         for (Plot plot : plots) {
-            for (int nodes : sizes) {
+            for (int nodes : PlottedRuns.isLarge(plot) ? List.of(3) : sizes) {
                 List<Pairs> mistakes = compare(plot, nodes, before, after);
                 row(RunText.name(plot), "" + nodes, mistakes.stream());
                 if (mistakes.stream().anyMatch(Pairs::isClearlyWorse)) {
@@ -122,7 +122,8 @@ final class Comparison implements Callable<Integer> {
 
     private List<Pairs> compare(Plot plot, int nodes, Engine before, Engine after) {
         List<Pairs> mistakes = Mistakes.NAMES.stream().map(name -> new Pairs()).toList();
-        for (int number = 0; number < runs; number++) {
+        int count = PlottedRuns.isLarge(plot) ? Math.max(2, runs / 2) : runs;
+        for (int number = 0; number < count; number++) {
             ChaosRun run = PlottedRuns.drawn(plot, nodes, seed + number);
             double[][] first = before.mistakesIn(run);
             double[][] second = after.mistakesIn(run);

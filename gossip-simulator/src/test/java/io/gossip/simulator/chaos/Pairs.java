@@ -8,7 +8,7 @@ import java.util.function.ToDoubleFunction;
 /** The seconds of one kind of mistake in the same stories on two engines. */
 final class Pairs {
 
-    /** With ten runs, chance alone exceeds so many standard errors in one of 600 comparisons. */
+    /** With eight runs, chance alone exceeds so many standard errors in one of 400 comparisons. */
     private static final double STANDARD_ERRORS = 4;
 
     /** A difference matters if it is above this share of the old figure, plus {@link #SECONDS}. */
