@@ -15,7 +15,8 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The rules about what callers see, for a simulation of pods. {@link Departures} checks {@link Safety#S35}.
+ * The rules about what callers see, for a simulation of pods. {@link Departures} checks {@link Safety#S35}, and {@link DeadCalls}
+ * checks {@link Liveness#L20}.
  *
  * <p>{@link Liveness#L19} is checked in each pause between faults, and after the last one. From {@link #RECOVERY} after the beginning of the
  * pause to its end, every pod offers each instance that serves, avoids none of them, and offers no other. What is part of normal operation
@@ -99,6 +100,8 @@ public final class CatalogRules implements SimulationListener {
         long stretch = Math.max(1, probeInterval.dividedBy(LAN_PROBE_INTERVAL));
         CatalogRules rules = new CatalogRules(simulation, checker, stretch, isNormal, recovered);
         simulation.listen(rules.departures);
+        simulation.listen(new DeadCalls(simulation, checker, rules.departures));
+        simulation.listen(new Census(simulation, checker));
         simulation.listen(rules);
         rules.beginPause();
         return rules;

@@ -41,7 +41,9 @@ public enum Liveness {
     /** Events at the start. */
     L18("a user event that a node sends before it has joined reaches all nodes", "first event"),
     /** What callers see. */
-    L19("every catalog lists the instances that serve, and no others", "recovery");
+    L19("every catalog lists the instances that serve, and no others", "recovery"),
+    /** What callers do while faults last. */
+    L20("a caller stops calling a dead instance", "always");
 
     private final String meaning;
     private final String part;

@@ -225,13 +225,19 @@ final class LivenessMutants {
                         "L19",
                         "a probe that fails says nothing",
                         weave("Membership.suspect", LivenessAdvice.Trusting.class),
-                        "nodes 5, profile lan, packet 1400, catalogs: kill 1 silent at 1s",
+                        "nodes 5, profile lan, packet 1400, catalogs: kill 1 at 10s",
                         1),
                 new Mutant(
                         "L19",
                         "the list of an agent's instances is not replaced",
                         weave("ProxiedInstances.in", SerfAdvice.Outdated.class),
                         "nodes 5, profile lan, packet 1400, catalogs: instances 1 10 2s at 1s for 40s",
+                        1),
+                new Mutant(
+                        "L20",
+                        "a probe that fails says nothing",
+                        weave("Membership.suspect", LivenessAdvice.Trusting.class),
+                        "nodes 5, profile lan, packet 1400, catalogs: loss 5% for 60s; kill 1 silent at 10s for 0s",
                         1));
     }
 }
