@@ -33,6 +33,9 @@ public record ChaosRun(long seed, int nodes, FaultScript script, ChaosSettings s
     /** Enough for ten faults. */
     private static final int SHRINKING_RUNS = 200;
 
+    /** One in so many runs with catalogs has two nodes, neither of which has a helper. */
+    private static final int PAIRS = 8;
+
     /** How long the nodes may take to find each other before the faults. */
     private static final Duration BEGINNING = Duration.ofMinutes(10);
 
@@ -75,8 +78,8 @@ public record ChaosRun(long seed, int nodes, FaultScript script, ChaosSettings s
      */
     public static ChaosRun drawnWithCatalogs(long seed, int most, Duration length) {
         RandomGenerator random = new Chance(seed).stream("catalogs");
-        int nodes = nodes(random, most);
-        FaultScript script = new Story(random, nodes, length).script();
+        int nodes = random.nextInt(PAIRS) == 0 ? 2 : nodes(random, most);
+        FaultScript script = new Story(random, nodes, most, length).script();
         boolean atOnce = script.faults().get(0).at().isZero();
         return new ChaosRun(seed, nodes, script, ChaosSettings.ofPods(script, atOnce));
     }

@@ -9,7 +9,6 @@ import io.gossip.simulator.faults.FaultScript;
 import io.gossip.simulator.faults.Flip;
 import io.gossip.simulator.faults.Kill;
 import io.gossip.simulator.faults.Leave;
-import io.gossip.simulator.faults.Notation;
 import io.gossip.simulator.faults.Partition;
 import io.gossip.simulator.faults.Targets;
 import io.gossip.simulator.faults.TimedFault;
@@ -24,8 +23,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Draws the script of a run with catalogs. Faults that are drawn independently would rarely meet, so it has a plot: a past of deployments and
- * crashes, and then outages during which more happens. In some runs the instances of an agent keep changing, and streams have a cost.
+ * Draws the script of a run with catalogs. Faults that are drawn independently would rarely meet, so it has an order: a past of deployments and
+ * crashes, and then outages or {@link Plot}s during which more happens. In some runs the instances of an agent keep changing, and streams have a cost.
  */
 final class Story {
 
@@ -38,17 +37,30 @@ final class Story {
     /** Two for each side of a split. */
     private static final int FEWEST_LEFT = 4;
 
-    /** Longer than a leave takes. */
-    private static final Duration LEAVE = Duration.ofSeconds(12);
+    /** Those that the other outages do not cover. */
+    private static final Plot[] PLOTS = {
+        Plot.ALL_BUT_ONE_LOST,
+        Plot.MOST_LOST,
+        Plot.JOBS,
+        Plot.BATCHES,
+        Plot.CRASH_LOOP,
+        Plot.SCALE_LEAVING,
+        Plot.SCALE_VANISHING
+    };
 
     private final Draw draw;
+    private final int most;
     private final int shortMillis;
     private final List<TimedFault> faults = new ArrayList<>();
 
     private Duration now = Duration.ofSeconds(1);
 
-    /** @param length how long a short outage lasts at most; a second to a day */
-    Story(RandomGenerator random, int nodes, Duration length) {
+    /**
+     * @param most to how many nodes the cluster may grow
+     * @param length how long a short outage lasts at most; a second to a day
+     */
+    Story(RandomGenerator random, int nodes, int most, Duration length) {
+        this.most = most;
         this.draw = new Draw(random, nodes);
         this.shortMillis = (int) length.toMillis();
     }
@@ -87,7 +99,7 @@ final class Story {
         Targets last = new Targets.Named(Set.of("n" + draw.nodes()));
         Fault crash = new Crash(last, draw.below(4) > 0, draw.below(4) > 0 ? Comeback.REPLACED : Comeback.RENAMED);
         // A small cluster is cheap to simulate, and has more lost members for each live one.
-        Duration lasts = Duration.ofMillis(4L * LONG * shortMillis / draw.nodes());
+        Duration lasts = Duration.ofMillis(4L * LONG * shortMillis / Math.max(3, draw.nodes()));
         Duration end = add(now, lasts, new Flip(draw.time(2_000, 10_000), draw.time(500, 3_000), crash));
         // Otherwise one pod would be left that does not share this past.
         return draw.nodes() > FEWEST_LEFT ? add(end.plusSeconds(1), Duration.ZERO, new Kill(last, true)) : end;
@@ -95,17 +107,25 @@ final class Story {
 
     /** Returns when the outage and all that began during it have ended. */
     private Duration outage() {
-        Duration end = switch (draw.below(8)) {
+        boolean plotsFit = (long) LONG * shortMillis >= Plot.LONGEST.toMillis();
+        Duration end = switch (draw.below(plotsFit ? 12 : 8)) {
             case 0, 1 -> add(now, lengthy(), new Partition(new Targets.Share(0.5)));
             case 2, 3 -> later(add(now, lengthy(), absence()), deployment(now.plus(brief())));
             case 4, 5 -> restart(now);
-            default -> add(now, draw.oneOf(brief(), lengthy()), cut());
+            case 6, 7 -> add(now, draw.oneOf(brief(), lengthy()), cut());
+            default -> plot();
         };
         int millis = (int) end.minus(now).toMillis();
         for (int i = draw.oneOf(0, 0, 1, 1, 2, 3); i > 0; i--) {
             end = later(end, incident(now.plusMillis(draw.below(millis) / draw.oneOf(1, 10))));
         }
         return end;
+    }
+
+    private Duration plot() {
+        List<TimedFault> plotted = draw.oneOf(PLOTS).faults(draw, most, now);
+        faults.addAll(plotted);
+        return new FaultScript(plotted).length();
     }
 
     private static Duration later(Duration one, Duration other) {
@@ -148,7 +168,7 @@ final class Story {
                 pause,
                 draw.oneOf("", "silent"),
                 draw.oneOf("", "moved", "renamed", "replaced", "replaced"));
-        return add(at, pause.multipliedBy(draw.nodes()).plus(LEAVE), deploy);
+        return add(at, pause.multipliedBy(draw.nodes()).plus(Plot.LEAVE), deploy);
     }
 
     /** The whole cluster starts again with its old names and other addresses, at once or within ten seconds. */
@@ -157,7 +177,7 @@ final class Story {
         Comeback comeback = draw.oneOf(Comeback.MOVED, Comeback.SWAPPED);
         return switch (draw.below(4)) {
             case 0 -> add(at, draw.time(100, 10_000), new Crash(all, draw.below(2) == 0, comeback));
-            case 1 -> add(at, LEAVE, new Leave(all, comeback));
+            case 1 -> add(at, Plot.LEAVE, new Leave(all, comeback));
             default -> {
                 // In groups, so that new processes meet old ones that still know the old addresses.
                 boolean silent = draw.below(2) == 0;
@@ -214,8 +234,6 @@ final class Story {
 
     /** For the faults whose records are not public. */
     private static Fault fault(Object... words) {
-        return FaultParser.fault(Stream.of(words)
-                .map(word -> word instanceof Duration time ? Notation.duration(time) : word.toString())
-                .collect(Collectors.joining(" ")));
+        return FaultParser.fault(Plot.words(words));
     }
 }

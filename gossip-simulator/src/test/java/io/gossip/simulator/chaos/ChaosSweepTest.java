@@ -31,7 +31,16 @@ class ChaosSweepTest {
 
     /** Those that are drawn for runs with catalogs alone. */
     private static final List<String> FAULTS_OF_PODS =
-            List.of("Rejection", "Suspend", "Handshake", "Jump", "Deploy", "Instances", "Disconnect");
+            List.of("Rejection", "Suspend", "Handshake", "Jump", "Deploy", "Instances", "Disconnect", "Guests");
+
+    private static final List<Liveness> RULES_OF_PODS = List.of(Liveness.L19, Liveness.L20);
+
+    private static final List<String> EXPECTED_OF_PODS = List.of(
+            "instance seen leaving",
+            "fault in a cluster of 2",
+            "fault in a cluster of 3",
+            "job ended",
+            "pod started for the tenth time");
 
     /** This many runs exercise each liveness rule... */
     private static final int ENOUGH_FOR_ALL = 200;
@@ -130,7 +139,7 @@ class ChaosSweepTest {
                     .allMatch(fault -> coverage.of("fault " + fault) > 0);
             assertThat(Drill.values()).allMatch(drill -> coverage.of("drill " + drill) >= OFTEN);
             assertThat(Liveness.values())
-                    .filteredOn(property -> property.part().isPresent() && property != Liveness.L19)
+                    .filteredOn(property -> property.part().isPresent() && !RULES_OF_PODS.contains(property))
                     .allMatch(property -> met(property, coverage) >= OFTEN);
             assertThat(coverage.of("news received later"))
                     .as("nodes for which gossip is too late: one in a hundred")
@@ -146,8 +155,32 @@ class ChaosSweepTest {
 
         if (RUNS >= ENOUGH_FOR_ALL) {
             assertThat(FAULTS_OF_PODS).allMatch(fault -> coverage.of("fault " + fault) > 0);
-            assertThat(coverage.of("instance seen leaving")).isPositive();
-            assertThat(met(Liveness.L19, coverage)).isGreaterThanOrEqualTo(RUNS / 2);
+            assertThat(coverage.missing(EXPECTED_OF_PODS))
+                    .as("what never happened")
+                    .isEmpty();
+            assertThat(RULES_OF_PODS).allMatch(rule -> met(rule, coverage) >= RUNS / 2);
+        }
+    }
+
+    /** The stories in which engines are compared, one kind after another. Unlike those above, they grow to a hundred pods. */
+    @Test
+    @Tag("sweep")
+    void callersSeeTheTruthInEachKindOfStory() {
+        Plot[] plots = Plot.values();
+        int[] sizes = {3, 2, 8};
+        Coverage coverage = sweep(
+                RUNS / 3,
+                seed -> PlottedRuns.drawn(
+                        plots[Math.floorMod(seed, plots.length)],
+                        sizes[Math.floorMod(seed / plots.length, sizes.length)],
+                        seed));
+
+        if (RUNS >= ENOUGH_FOR_ALL) {
+            assertThat(coverage.missing(EXPECTED_OF_PODS))
+                    .as("what never happened")
+                    .isEmpty();
+            assertThat(coverage.missing(List.of("shrunk from 100 pods to 3", "nine in ten pods lost at once")))
+                    .isEmpty();
         }
     }
 
