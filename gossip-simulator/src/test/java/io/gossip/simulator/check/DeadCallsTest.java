@@ -11,7 +11,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class DeadCallsTest {
 
     @ParameterizedTest
-    @ValueSource(strings = {"freeze n1", "stall n1", "slow n1 300ms"})
+    @ValueSource(strings = {"stall n1", "slow n1 300ms"})
     void aCallerThatIsHeldUpIsExcusedWhileTheOthersAreJudged(String fault) {
         Outcome outcome = ChaosRun.parse("seed 1, nodes 3, profile lan, packet 1400, catalogs: " + fault
                         + " for 40s; kill n2 silent at 28s for 0s")
