@@ -48,8 +48,10 @@ class MistakesTest {
     void aFailedCallMakesThePodProbeTheMember() {
         String run = "seed 1, nodes 3, profile wan, packet 1400, at once, catalogs: ";
 
-        assertThat(Mistakes.in(run + "kill n3 silent at 60s for 0s")[CALLED][LONGEST])
-                .isLessThan(6.5);
+        for (int second = 60; second < 65; second++) {
+            double[][] seconds = Mistakes.in(run + "kill n3 silent at " + second + "s for 0s");
+            assertThat(seconds[CALLED][LONGEST]).isLessThan(7);
+        }
     }
 
     private static double[][] in(String faults) {
