@@ -25,7 +25,6 @@ import picocli.CommandLine.Spec;
 @SuppressWarnings("NullAway.Init") // picocli fills the fields
 final class Comparison implements Callable<Integer> {
 
-    private static final String ROW = "%-17s %5s  |%-32s  |%-32s  |%s%n";
     private static final int CANNOT_COMPARE = 2;
 
     @Spec
@@ -152,7 +151,7 @@ final class Comparison implements Callable<Integer> {
     private void row(String kind, String nodes, Stream<?> figures) {
         out().printf(
                         Locale.ROOT,
-                        ROW,
+                        "%-17s %5s  |%-32s  |%-32s  |%s%n",
                         Stream.concat(Stream.of(kind, nodes), figures).toArray())
                 .flush();
     }
