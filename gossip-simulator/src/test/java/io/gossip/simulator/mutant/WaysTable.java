@@ -14,9 +14,12 @@ import static io.gossip.simulator.mutant.Trial.Layer.MEMBERLIST;
 import static io.gossip.simulator.mutant.Trial.Layer.PODS;
 import static io.gossip.simulator.mutant.Trial.Layer.SERF;
 
+import io.gossip.simulator.chaos.ShortStories;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.StringJoiner;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -29,6 +32,11 @@ import org.junit.jupiter.api.Timeout;
  * {@code -Dways=HEARSAY|ABSENCE} selects rows by a regular expression.
  */
 class WaysTable {
+
+    /** Switching a way off changes all later random choices, and with them the seconds of a few stories by about so much. */
+    private static final double NOISE_FACTOR = 1.5;
+
+    private static final double NOISE_SECONDS = 5;
 
     record Row(Way way, int seeds, Trial trial) {}
 
@@ -115,10 +123,39 @@ class WaysTable {
         System.out.println("| way | scenario | figure | with | without | sent by a node in a second, with | without |");
         System.out.println("| --- | --- | --- | --- | --- | --- | --- |");
         for (Row row : ROWS) {
-            if (row.way().name().matches(System.getProperty("ways", ".*"))) {
+            if (isSelected(row.way())) {
                 System.out.println(measure(row));
             }
         }
+    }
+
+    /** The other side: in which stories callers make more mistakes with a way than without it. */
+    @Test
+    @Timeout(value = 30, unit = TimeUnit.MINUTES)
+    void printHarm() throws ReflectiveOperationException {
+        Map<String, Double> with = ShortStories.mistakes();
+        System.out.println("| way | seconds of mistakes that it adds, with / without |");
+        System.out.println("| --- | --- |");
+        for (Way way : Way.values()) {
+            if (isSelected(way)) {
+                Map<?, ?> without = (Map<?, ?>) way.switchedOff()
+                        .loadClass(ShortStories.class.getName())
+                        .getMethod("mistakes")
+                        .invoke(null);
+                StringJoiner harm = new StringJoiner("; ");
+                with.forEach((mistake, seconds) -> {
+                    if (without.get(mistake) instanceof Double fewer
+                            && seconds > NOISE_FACTOR * fewer + NOISE_SECONDS) {
+                        harm.add(String.format(Locale.ROOT, "%s %.0f / %.0f", mistake, seconds, fewer));
+                    }
+                });
+                System.out.println("| " + way + " | " + harm + " |");
+            }
+        }
+    }
+
+    private static boolean isSelected(Way way) {
+        return way.name().matches(System.getProperty("ways", ".*"));
     }
 
     private static String hosts(int first, int last) {
