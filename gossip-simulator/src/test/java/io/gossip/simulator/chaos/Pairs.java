@@ -16,17 +16,17 @@ final class Pairs {
 
     private static final double SECONDS = 1;
 
-    /** Each array holds the total of a run and its longest spell. */
-    private record Pair(double[] old, double[] current) {
+    private record Pair(double oldTotal, double newTotal, double oldLongest, double newLongest) {
         double growth() {
-            return current[0] - old[0];
+            return newTotal - oldTotal;
         }
     }
 
     private final List<Pair> pairs = new ArrayList<>();
 
+    /** Each array holds the {@link Spells#seconds} of one run. */
     void add(double[] old, double[] current) {
-        pairs.add(new Pair(old, current));
+        pairs.add(new Pair(old[0], current[0], old[1], current[1]));
     }
 
     /**
@@ -36,7 +36,7 @@ final class Pairs {
     boolean isClearlyWorse() {
         double growth = mean(Pair::growth);
         double standardError = Math.sqrt(mean(pair -> Math.pow(pair.growth() - growth, 2)) / (pairs.size() - 1));
-        return growth > STANDARD_ERRORS * standardError && growth > SHARE * mean(pair -> pair.old[0]) + SECONDS;
+        return growth > STANDARD_ERRORS * standardError && growth > SHARE * mean(Pair::oldTotal) + SECONDS;
     }
 
     private double mean(ToDoubleFunction<Pair> figure) {
@@ -52,10 +52,10 @@ final class Pairs {
         return String.format(
                 Locale.ROOT,
                 "%8.1f %8.1f%s %6.1f %6.1f",
-                mean(pair -> pair.old[0]),
-                mean(pair -> pair.current[0]),
+                mean(Pair::oldTotal),
+                mean(Pair::newTotal),
                 isClearlyWorse() ? "!" : " ",
-                max(pair -> pair.old[1]),
-                max(pair -> pair.current[1]));
+                max(Pair::oldLongest),
+                max(Pair::newLongest));
     }
 }
