@@ -36,7 +36,12 @@ final class Pairs {
     boolean isClearlyWorse() {
         double growth = mean(Pair::growth);
         double standardError = Math.sqrt(mean(pair -> Math.pow(pair.growth() - growth, 2)) / (pairs.size() - 1));
-        return growth > STANDARD_ERRORS * standardError && growth > SHARE * mean(Pair::oldTotal) + SECONDS;
+        return growth > STANDARD_ERRORS * standardError && hasGrown();
+    }
+
+    /** Whether the totals have grown by enough to matter, perhaps by chance. */
+    boolean hasGrown() {
+        return mean(Pair::growth) > SHARE * mean(Pair::oldTotal) + SECONDS;
     }
 
     private double mean(ToDoubleFunction<Pair> figure) {

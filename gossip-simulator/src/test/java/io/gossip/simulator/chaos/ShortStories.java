@@ -1,37 +1,56 @@
 package io.gossip.simulator.chaos;
 
+import java.lang.reflect.Method;
+import java.util.ArrayList;
 import java.util.EnumSet;
-import java.util.LinkedHashMap;
+import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.IntStream;
 
-/** The stories that are quick to simulate. They show what a way to spread news or to notice a failure delays or hides. */
+/** Finds out what a part of the engine delays or hides, in the stories that are quick to simulate. */
 public final class ShortStories {
 
-    /** Some ways begin above 16 members. */
-    private static final int[] SIZES = {3, 3, 3, 18};
+    private static final Set<Plot> PLOTS = EnumSet.complementOf(
+            EnumSet.of(Plot.MOST_LOST, Plot.JOBS, Plot.BATCHES, Plot.SCALE_LEAVING, Plot.SCALE_VANISHING, Plot.PAUSES));
 
-    private static final Set<Plot> LONG =
-            EnumSet.of(Plot.MOST_LOST, Plot.JOBS, Plot.BATCHES, Plot.SCALE_LEAVING, Plot.SCALE_VANISHING, Plot.PAUSES);
+    /** Some ways to spread news begin above 16 members. */
+    private static final List<Integer> SIZES = List.of(3, 18);
 
-    private ShortStories() {}
+    private static final int RUNS = 8;
+
+    private final Map<ChaosRun, double[][]> onTheWholeEngine = new HashMap<>();
 
     /**
-     * Runs them with the classes of this class's loader.
+     * Compares the whole engine with one that lacks a part. To save time, a kind of story gets no further runs once the engine without the
+     * part does about as well or worse.
      *
-     * @return the seconds of each mistake in each kind of story, such as "dead called in split"
+     * @return the mistakes that the part makes clearly worse, with the figures of {@link Pairs}
      */
-    public static Map<String, Double> mistakes() {
-        Map<String, Double> seconds = new LinkedHashMap<>();
-        for (Plot plot : EnumSet.complementOf(EnumSet.copyOf(LONG))) {
-            for (int seed = 0; seed < SIZES.length; seed++) {
-                double[][] found =
-                        Mistakes.in(PlottedRuns.drawn(plot, SIZES[seed], seed).toString());
-                for (int i = 0; i < found.length; i++) {
-                    seconds.merge(Mistakes.NAMES.get(i) + " in " + RunText.name(plot), found[i][0], Double::sum);
+    public List<String> harm(ClassLoader without) throws ReflectiveOperationException {
+        Method mistakes = without.loadClass(Mistakes.class.getName()).getDeclaredMethod("in", String.class);
+        mistakes.setAccessible(true);
+        List<String> harm = new ArrayList<>();
+        for (Plot plot : PLOTS) {
+            for (int nodes : SIZES) {
+                List<Pairs> pairs =
+                        Mistakes.NAMES.stream().map(name -> new Pairs()).toList();
+                int seed = 0;
+                do {
+                    ChaosRun run = PlottedRuns.drawn(plot, nodes, ++seed);
+                    double[][] lacking = (double[][]) mistakes.invoke(null, run.toString());
+                    double[][] whole = onTheWholeEngine.computeIfAbsent(run, it -> Mistakes.in(it.toString()));
+                    IntStream.range(0, pairs.size()).forEach(i -> pairs.get(i).add(lacking[i], whole[i]));
+                } while (seed < RUNS && pairs.stream().anyMatch(Pairs::hasGrown));
+                for (int i = 0; i < pairs.size(); i++) {
+                    if (pairs.get(i).isClearlyWorse()) {
+                        harm.add(Mistakes.NAMES.get(i) + " in " + RunText.name(plot) + " with " + nodes + ":"
+                                + pairs.get(i));
+                    }
                 }
             }
         }
-        return seconds;
+        return harm;
     }
 }

@@ -18,8 +18,6 @@ import io.gossip.simulator.chaos.ShortStories;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
-import java.util.StringJoiner;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -32,11 +30,6 @@ import org.junit.jupiter.api.Timeout;
  * {@code -Dways=HEARSAY|ABSENCE} selects rows by a regular expression.
  */
 class WaysTable {
-
-    /** Switching a way off changes all later random choices, and with them the seconds of a few stories by about so much. */
-    private static final double NOISE_FACTOR = 1.5;
-
-    private static final double NOISE_SECONDS = 5;
 
     record Row(Way way, int seeds, Trial trial) {}
 
@@ -133,23 +126,13 @@ class WaysTable {
     @Test
     @Timeout(value = 30, unit = TimeUnit.MINUTES)
     void printHarm() throws ReflectiveOperationException {
-        Map<String, Double> with = ShortStories.mistakes();
-        System.out.println("| way | seconds of mistakes that it adds, with / without |");
+        ShortStories stories = new ShortStories();
+        System.out.println(
+                "| way | mistakes that it adds: mean seconds without and with it, then the longest spells |");
         System.out.println("| --- | --- |");
         for (Way way : Way.values()) {
             if (isSelected(way)) {
-                Map<?, ?> without = (Map<?, ?>) way.switchedOff()
-                        .loadClass(ShortStories.class.getName())
-                        .getMethod("mistakes")
-                        .invoke(null);
-                StringJoiner harm = new StringJoiner("; ");
-                with.forEach((mistake, seconds) -> {
-                    if (without.get(mistake) instanceof Double fewer
-                            && seconds > NOISE_FACTOR * fewer + NOISE_SECONDS) {
-                        harm.add(String.format(Locale.ROOT, "%s %.0f / %.0f", mistake, seconds, fewer));
-                    }
-                });
-                System.out.println("| " + way + " | " + harm + " |");
+                System.out.println("| " + way + " | " + String.join("; ", stories.harm(way.switchedOff())) + " |");
             }
         }
     }
