@@ -214,7 +214,7 @@ final class SafetyMutants {
                         "S16",
                         "a node that claims a name is told everything again and again",
                         weave("Claims.tell", MutantAdvice.Repetitive.class),
-                        "nodes 8" + LAN + "crash 30% silent moved at 2s for 1s",
+                        "nodes 8, profile lan, packet 1400, reclaim 1s: crash 30% silent moved at 2s for 1s",
                         1),
                 new Mutant(
                         "S16",
