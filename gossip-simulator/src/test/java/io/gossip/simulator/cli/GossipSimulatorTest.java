@@ -130,11 +130,11 @@ class GossipSimulatorTest {
 
     @Test
     void chaosWithCatalogsPrintsHowLongTheyTookToBeRight() {
-        assertThat(execute("chaos", "--catalogs", "--runs", "1", "-n", "4", "-s", "4", "-d", "2s"))
+        assertThat(execute("chaos", "--catalogs", "--runs", "1", "-n", "4", "-s", "3", "-d", "2s"))
                 .isZero();
         assertThat(out.toString())
                 .containsPattern("until all catalogs were right, .* median \\d+\\.\\d s")
-                .endsWith("--duration 2s --catalogs --seed 4\n");
+                .endsWith("--duration 2s --catalogs --seed 3\n");
     }
 
     @Test

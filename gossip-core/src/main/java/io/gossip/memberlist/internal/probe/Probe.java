@@ -58,9 +58,9 @@ import org.slf4j.LoggerFactory;
  * <p>If no helper answers, the fault may be on this side. A refusal then stays with this node, and the target is not
  * suspected as long as members ping this node: they are alive, and probe the target themselves.
  *
- * <p>A failed probe worsens the {@link LocalHealth} only if helpers were asked and none has answered promptly. Lifeguard counts each
- * silent helper, and the target if there is no helper. But those may simply be dead, and the survivors of a mass failure, or the partner of
- * a process that keeps crashing, would then probe slowly just when they have most to find.
+ * <p>A failed probe worsens the {@link LocalHealth} only if its target was no suspect yet, helpers were asked, and none has answered
+ * promptly. Lifeguard counts each silent helper, and the target if there is no helper. But those may simply be dead. The survivors of a mass
+ * failure, or the partner of a process that keeps crashing, would then probe slowly just when they have most to find.
  *
  * <p>The timeouts only run once a message has really been sent, so that delays on this side do not count against the
  * target. Without {@link Refinement#CLOCK_WAITS_FOR_SENDING}, a probe that could not be sent in time fails as soon as
@@ -357,7 +357,8 @@ public final class Probe implements PendingAcks.Listener, Transport.SendListener
         if (!isMute()) {
             accuse(accusation(false));
         }
-        if (inquiry.lacksPromptAnswer() || !tools.config().has(Refinement.REFUSAL)) {
+        boolean surprising = stateAtStart == NodeState.ALIVE && inquiry.lacksPromptAnswer();
+        if (surprising || !tools.config().has(Refinement.REFUSAL)) {
             // Helpers that do not even send a nack indicate a problem of this node.
             tools.health().adjust(expectedNacks > 0 ? Math.max(0, expectedNacks - nacks) : 1);
         }

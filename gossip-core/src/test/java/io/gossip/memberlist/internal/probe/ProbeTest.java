@@ -481,6 +481,16 @@ class ProbeTest {
         }
 
         @Test
+        void theSilenceOfASuspectAndOfItsHelpersDoesNotWorsenLocalHealth() {
+            rig.peers("c", "d", "e");
+            rig.intake.suspect(suspect("b", 1, "c"));
+            probe();
+            rig.advanceMillis(1000);
+            assertThat(ended).isOne();
+            assertThat(rig.health.score()).isZero();
+        }
+
+        @Test
         void theSilenceOfTheOnlyOtherMemberDoesNotWorsenLocalHealth() {
             probe();
             rig.advanceMillis(1000);
