@@ -8,13 +8,14 @@ import io.gossip.serf.Member;
 import io.gossip.serf.MemberStatus;
 import io.gossip.serf.SerfConfig;
 import io.gossip.wire.Address;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Detects when most members fall silent at once, because then it is more likely that this node is cut off. Members that fell silent together
@@ -24,8 +25,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Jobs that end without leaving, or a process that keeps crashing under new names, would outnumber a small cluster. They are
  * <em>short-lived</em>: they fall silent soon after they have joined. So do the members of a new deployment in a real cut, but then no
- * others follow them. Short-lived members therefore count until a new node joins after one of them has fallen silent. From then on, neither
- * they count nor the new node, if it turns out to be short-lived too.
+ * others follow them. Short-lived members therefore stop counting when a new node joins after they have fallen silent. The next batch of
+ * jobs is then expected: for each of those members, the next short-lived one with the same tags does not count at all. Without the tags and
+ * the number, the jobs would hide a cut that follows the deployment of a service.
  *
  * <p>Most members are silent if they outnumber this node and the members that it can reach. A node that is cut off probes slowly and needs
  * minutes to suspect everyone, so at first only the few members that have just answered its probes count as reachable. Once {@value #SAMPLE}
@@ -102,11 +104,11 @@ public final class CutOffCheck {
     /** At how many of them a node has joined since. */
     private int witnesses;
 
-    /** The short-lived member that fell silent last. */
-    private @Nullable MemberRow lastShortLived;
+    /** The short-lived members that have fallen silent since a new node last joined. */
+    private final Set<MemberRow> shortLived = new LinkedHashSet<>();
 
-    /** When a new node last followed such a member. */
-    private long followedAtNanos;
+    /** The tags of each member of the last batch that has not had a successor yet. */
+    private final List<Map<String, String>> expected = new ArrayList<>();
 
     /** The latest answer of a member that has been kept. */
     private long keptAnsweredAtNanos;
@@ -128,10 +130,9 @@ public final class CutOffCheck {
         this.silent = members.select(row -> stateOf(row) == State.SILENT, new LinkedHashSet<>());
         this.kept = members.select(row -> stateOf(row) == State.KEPT, new LinkedHashSet<>());
         this.failed = members.select(row -> stateOf(row) == State.FAILED, new LinkedHashSet<>());
-        this.uncounted = members.select(this::isUncounted, new HashSet<>());
+        this.uncounted = members.select(row -> !row.counts && row.suspected && isLost(row), new HashSet<>());
         this.answering = members.select(this::isAnswering, new HashSet<>());
         this.startedAtNanos = loop.nanoTime();
-        this.followedAtNanos = startedAtNanos - 1;
     }
 
     private State stateOf(MemberRow row) {
@@ -148,9 +149,10 @@ public final class CutOffCheck {
     /** Called when a member that was not suspected turns out to be silent. */
     void fellSilent(MemberRow row) {
         long now = loop.nanoTime();
-        row.shortLived = now - row.joinedAtNanos < Math.min(SHORT_LIFE_NANOS, (now - startedAtNanos) / 2);
-        if (row.shortLived) {
-            lastShortLived = row;
+        row.counts = true;
+        if (now - row.joinedAtNanos < Math.min(SHORT_LIFE_NANOS, (now - startedAtNanos) / 2)) {
+            shortLived.add(row);
+            row.counts = !expected.remove(row.tags());
         }
         sample.clear();
     }
@@ -160,8 +162,8 @@ public final class CutOffCheck {
         if (!enabled) {
             return;
         }
-        forgetOldFailures();
         long now = loop.nanoTime();
+        failed.removeIf(row -> now - row.goneAtNanos >= TOGETHER_NANOS);
         long lastAnswer = kept.isEmpty() ? startedAtNanos : keptAnsweredAtNanos;
         for (MemberRow row : failed) {
             lastAnswer += Math.max(0, row.answeredAtNanos - lastAnswer);
@@ -170,7 +172,7 @@ public final class CutOffCheck {
         List<MemberRow> together = failed.stream()
                 .filter(row -> row.goneAtNanos - earliestFailure >= 0)
                 .toList();
-        if (isCutOff(together.stream().filter(this::counts).count())) {
+        if (isCutOff(together.stream().filter(row -> row.counts).count())) {
             if (kept.isEmpty() || witnesses >= WITNESSES) {
                 witnesses = 0;
                 behindTheCut.clear();
@@ -185,10 +187,6 @@ public final class CutOffCheck {
         }
     }
 
-    private void forgetOldFailures() {
-        failed.removeIf(row -> loop.nanoTime() - row.goneAtNanos >= TOGETHER_NANOS);
-    }
-
     /**
      * Whether most members are silent. Suspected members count before they have failed.
      *
@@ -200,12 +198,8 @@ public final class CutOffCheck {
         return together + kept.size() + silent.size() - uncounted.size() > reachable + 1;
     }
 
-    private boolean counts(MemberRow row) {
-        return !row.shortLived || row.joinedAtNanos - followedAtNanos > 0;
-    }
-
-    private boolean isUncounted(MemberRow row) {
-        return !counts(row) && (stateOf(row) == State.SILENT || stateOf(row) == State.KEPT);
+    private boolean isLost(MemberRow row) {
+        return stateOf(row) != State.TRUSTED && stateOf(row) != State.IRRELEVANT;
     }
 
     private boolean isAnswering(MemberRow row) {
@@ -234,19 +228,26 @@ public final class CutOffCheck {
     void joined(MemberRow row) {
         if (row.cause.reason() != Cause.Reason.RETURNED) {
             row.joinedAtNanos = loop.nanoTime();
-            forgetOldFailures();
-            if (Stream.of(silent, kept, failed).anyMatch(rows -> rows.contains(lastShortLived))) {
-                followedAtNanos = row.joinedAtNanos;
-                Stream.concat(silent.stream(), kept.stream())
-                        .filter(this::isUncounted)
-                        .forEach(uncounted::add);
-            }
+            endBatch();
         }
         answered(row);
         if (behindTheCut.remove(row.node().address()) && ++witnesses == WITNESSES) {
             connectedAtNanos = loop.nanoTime();
             loop.schedule(RETURN_NANOS, this::check);
         }
+    }
+
+    private void endBatch() {
+        shortLived.removeIf(row -> !isLost(row) || members.get(row.name) != row);
+        if (!shortLived.isEmpty()) {
+            expected.clear();
+        }
+        for (MemberRow row : shortLived) {
+            expected.add(row.tags());
+            row.counts = false;
+            members.changed(row);
+        }
+        shortLived.clear();
     }
 
     /** Must be called periodically. Accepts that members have failed if they did not return after the node was connected again. */

@@ -35,8 +35,8 @@ public final class MemberRow {
     /** When it became a member at its address. */
     long joinedAtNanos;
 
-    /** Whether it fell silent soon after that; see {@link CutOffCheck}. */
-    boolean shortLived;
+    /** Whether its silence is a sign that this node is cut off; see {@link CutOffCheck}. */
+    boolean counts = true;
 
     /** Until when a node at another address may be about to take over its name; null if none has claimed it. */
     @Nullable

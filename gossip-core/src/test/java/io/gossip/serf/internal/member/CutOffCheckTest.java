@@ -186,27 +186,45 @@ class CutOffCheckTest {
         assertThat(suspected()).isEmpty();
     }
 
-    @Test
-    void jobsThatFollowOtherJobsAreNoMajority() {
+    @ParameterizedTest(name = "every {0} minutes")
+    @CsvSource({"0", "2", "60"})
+    void jobsThatFollowOtherJobsAreNoMajority(int minutes) {
         rig.time.advance(Duration.ofMinutes(5));
-        for (int size : List.of(15, 25)) {
-            List<String> jobs = growTo(size);
+        for (int batch = 0; batch < 4; batch++) {
+            List<String> jobs = growTo(15 + 10 * batch);
             jobs.forEach(rig::suspected);
             jobs.forEach(rig::gone);
             checkLater();
+            assertThat(suspected()).as("after batch %d", batch).hasSize(batch == 0 ? 10 : 0);
+            rig.time.advance(Duration.ofMinutes(minutes));
         }
-        assertThat(suspected()).isEmpty();
     }
 
     @Test
-    void aCutRightAfterADeploymentIsNoticedIfTheLastJobEndedLongAgo() {
+    void jobsDoNotHideACutRightAfterTheDeploymentOfAService() {
         rig.time.advance(Duration.ofMinutes(5));
-        growTo(6).forEach(rig::gone);
-        rig.time.advance(Duration.ofMinutes(1));
+        growTo(25).forEach(rig::gone);
+        List<String> deployed = growTo(35);
+        deployed.forEach(rig::updated); // they get other tags than the jobs
+        cutOff(deployed);
+    }
+
+    @Test
+    void oneCrashDoesNotHideACutRightAfterADeploymentWithTheSameTags() {
+        rig.time.advance(Duration.ofMinutes(5));
         List<String> deployed = growTo(20);
-        deployed.forEach(rig::suspected);
-        deployed.forEach(rig::gone);
-        assertThat(suspected()).containsExactlyInAnyOrderElementsOf(deployed);
+        growTo(21).forEach(rig::gone);
+        rig.join("its replacement");
+        rig.time.advance(Duration.ofSeconds(10));
+        cutOff(deployed);
+    }
+
+    private void cutOff(List<String> lost) {
+        lost.forEach(rig::suspected);
+        lost.forEach(rig::gone);
+        checkLater();
+        checkLater();
+        assertThat(suspected()).containsAll(lost);
     }
 
     @Test
