@@ -213,9 +213,10 @@ final class SuspicionRules extends Rules {
 
     private void endsInTime(RunningSuspicion suspicion) {
         boolean isDue = witness.now() - suspicion.startedAtNanos() > suspicion.timeoutNanos();
-        // If it was confirmed late, there is still time for an answer.
+        // If it was confirmed late, there is still time for an answer, and again after each pause, which moves its
+        // start.
         long answer = config().probing().timeout().toNanos();
-        if (lateness.of(suspicion.node(), isDue) > answer + slack(suspicion)) {
+        if (lateness.of(List.of(suspicion.node(), suspicion.startedAtNanos()), isDue) > answer + slack(suspicion)) {
             violated(Safety.S10, suspicion + " still runs at " + witness.now());
         }
     }
