@@ -79,8 +79,7 @@ public final class BalancedService {
         this.zones = zones;
         this.failover = failover;
         this.keyHeader = ServiceSettings.find(name.called(), settings.keyHeaders());
-        this.alive = new Ranking(
-                this::isRefusing, settings.avoidSuspected() ? PreferredInstances::isSuspected : any -> false);
+        this.alive = new Ranking(this::isRefusing, this::mayBeDead);
         this.ranking = alive.withUnwell(instance -> isDrained(instance) || isSick(instance));
         this.state = new AtomicReference<>(
                 new Knowledge(List.of(), judge.ruling(), 0, 0, new AvoidanceLog(name.toString(), Map.of(), Set.of())));
@@ -230,11 +229,14 @@ public final class BalancedService {
 
     /** Whether an instance is no better than {@link Rank#DOUBTFUL}. */
     public boolean isDoubtful(ServiceInstance instance) {
+        return mayBeDead(instance) || SelfReport.isUnhealthy(instance) || isDrained(instance);
+    }
+
+    /** A stale instance is to another cluster what a suspected one is to this one. */
+    private boolean mayBeDead(ServiceInstance instance) {
         Map<String, String> metadata = instance.getMetadata();
         return (settings.avoidSuspected() && PreferredInstances.isSuspected(instance))
-                || SelfReport.isUnhealthy(instance)
-                || (metadata != null && ImportedService.isStale(metadata))
-                || isDrained(instance);
+                || (metadata != null && ImportedService.isStale(metadata));
     }
 
     /** Whether an instance asks for no calls. */

@@ -14,7 +14,7 @@ import org.springframework.cloud.client.ServiceInstance;
  *   <li>those that take only calls that ask for them, unless this one does,
  *   <li>those that the call has been sent to,
  *   <li>those that refuse connections or whose process has ended,
- *   <li>those that the cluster suspects. This is weak evidence, so a first attempt uses them if they are the
+ *   <li>those that the cluster suspects, or that are stale imports. This is weak evidence, so a first attempt uses them if they are the
  *       {@linkplain PreferredInstances majority},
  *   <li>those that are alive but unwell.
  * </ol>

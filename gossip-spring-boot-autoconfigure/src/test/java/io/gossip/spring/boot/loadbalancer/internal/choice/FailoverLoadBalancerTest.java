@@ -71,6 +71,8 @@ class FailoverLoadBalancerTest {
             REFUSING REFUSING     | WELL      | 11
             SUSPECTED UNHEALTHY   | WELL      | 11
             KILLED                | STALE     | 11
+            STALE WELL            | WELL      | 2
+            KILLED                | STALE WELL | 12
             REFUSING              | SUSPECTED | 11
             SUSPECTED             | STALE     | 1
             UNHEALTHY             | UNHEALTHY | 1
