@@ -48,6 +48,7 @@ final class Export {
     private final ExportSettings settings;
     private final boolean hasSeeds;
     private final BooleanSupplier fetching;
+    private final BooleanSupplier unheard;
     private final LongSupplier nanoTime;
     private long warmingSince;
     private boolean hasMetOthers;
@@ -58,11 +59,18 @@ final class Export {
     /**
      * @param hasSeeds whether the node is told to join others, and so is not meant to be a cluster of its own
      * @param fetching whether the node still waits for the instances or the metadata of a member
+     * @param unheard whether the node doubts its own probes, as it does when no helper answers it
      */
-    Export(ExportSettings settings, boolean hasSeeds, BooleanSupplier fetching, LongSupplier nanoTime) {
+    Export(
+            ExportSettings settings,
+            boolean hasSeeds,
+            BooleanSupplier fetching,
+            BooleanSupplier unheard,
+            LongSupplier nanoTime) {
         this.settings = settings;
         this.hasSeeds = hasSeeds;
         this.fetching = fetching;
+        this.unheard = unheard;
         this.nanoTime = nanoTime;
         this.warmingSince = nanoTime.getAsLong();
     }
@@ -96,7 +104,7 @@ final class Export {
         }
         hasMetOthers |= !alone;
         hasSeenAny |= seesAny;
-        if (isCutOff(members, alone)
+        if (isCutOff(members, alone || unheard.getAsBoolean())
                 || (alone && !seesAny && (!hasMetOthers || members.stream().anyMatch(Export::isLost)))) {
             return false;
         }
@@ -108,12 +116,16 @@ final class Export {
         return warm;
     }
 
-    /** A member that has failed stays suspected if most members fell silent together. */
-    private boolean isCutOff(List<Member> members, boolean alone) {
+    /**
+     * A member that has failed stays suspected if most members fell silent together.
+     *
+     * @param unsure whether any suspicion may be this node's own fault. A node that is cut off needs many seconds to suspect most members.
+     */
+    private boolean isCutOff(List<Member> members, boolean unsure) {
         boolean missesSeeds = hasSeeds && !hasMetOthers;
         if (!missesSeeds
                 && members.stream()
-                        .noneMatch(any -> any.suspected() && (alone || any.status() == MemberStatus.FAILED))) {
+                        .noneMatch(any -> any.suspected() && (unsure || any.status() == MemberStatus.FAILED))) {
             cutOffAt = null;
             return false;
         }

@@ -67,7 +67,8 @@ final class ExportServer implements SmartLifecycle {
         }
         WebServer web = WebServers.start(factory, "export", servlet);
         log.info("Exporting {} on HTTPS port {}", String.join(", ", settings.services()), web.getPort());
-        Export export = new Export(settings, hasSeeds, this::isFetching, System::nanoTime);
+        Export export = new Export(
+                settings, hasSeeds, this::isFetching, () -> node.serf().healthScore() > 0, System::nanoTime);
         running = new Running(web, servlet, new Ticks("gossip-export", () -> update(export, servlet)));
     }
 

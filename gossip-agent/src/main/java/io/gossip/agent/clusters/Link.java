@@ -32,6 +32,9 @@ final class Link {
     /** Between the requests to an exporter that has no news. A proxy may keep them from waiting there. */
     static final Duration PAUSE = Duration.ofSeconds(1);
 
+    /** Long enough for two exporters to restart one after the other. Then something is wrong, even if the import is empty. */
+    static final Duration PARTIAL_FOR = Export.CUT_OFF_FOR.multipliedBy(2);
+
     /** Bounds the threads and the downloads that one host name causes. */
     static final int MAX_ADDRESSES = 8;
 
@@ -230,6 +233,9 @@ final class Link {
         if (download != null && !download.whole()) {
             exporter.partial = new Heard(reader.read(download.json(), false), now);
             answeredNanos = now;
+            if (since(heard.nanos).compareTo(PARTIAL_FOR) > 0) {
+                countFailure.run();
+            }
             passOver(exporter, "it is starting or has lost many members, and may be missing instances");
             return;
         }
@@ -294,9 +300,9 @@ final class Link {
         }
     }
 
-    /** The list stays current for a moment, so that members hear nothing of a change of the exporter. */
+    /** The list stays current until the next answer is due, so that members hear nothing of a change of the exporter. */
     private void abandon() {
-        long soon = nanoTime.getAsLong() + PAUSE.toNanos();
+        long soon = nanoTime.getAsLong() + PAUSE.toNanos() * 3 / 2;
         if (soon - currentUntilNanos < 0) {
             currentUntilNanos = soon;
         }

@@ -24,6 +24,7 @@ class ExportTest {
     private boolean fetching;
     private String ownService = "gossip-agent";
     private boolean hasSeeds = true;
+    private boolean unheard;
     private Export export = exportOf(Map.of(), "billing");
 
     @Test
@@ -43,6 +44,14 @@ class ExportTest {
         assertThat(of(alive("a", "billing"), suspected("b"), suspected("c")).get("billing"))
                 .extracting(entry -> entry.metadata().get("gossip-unhealthy"))
                 .containsExactly(null, "true", "true");
+    }
+
+    @Test
+    void anAgentThatNoHelperAnswersDoesNotTrustItsSuspicions() {
+        unheard = true;
+
+        assertThat(view(alive("a", "billing"), alive("b", "billing")).whole()).isTrue();
+        assertThat(view(alive("a", "billing"), suspected("b")).whole()).isFalse();
     }
 
     @Test
@@ -184,6 +193,7 @@ class ExportTest {
                 new ExportSettings(List.of(services), gateways, null, 0, "any", null),
                 hasSeeds,
                 () -> fetching,
+                () -> unheard,
                 () -> nanos);
     }
 

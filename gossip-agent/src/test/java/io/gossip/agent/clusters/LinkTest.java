@@ -12,6 +12,7 @@ import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -274,6 +275,32 @@ class LinkTest {
         assertThat(link.age()).isLessThanOrEqualTo(Link.PAUSE);
         assertThat(failures).isZero();
         assertThat(asked).hasSize(1_200);
+    }
+
+    @Test
+    void partialExportsCountAsFailuresAfterTwentyMinutes() {
+        answers.putAll(Map.of(1, partial(), 2, partial()));
+        passSeconds(1_199);
+        assertThat(failures).isZero();
+
+        passSeconds(5);
+        assertThat(failures).isPositive();
+    }
+
+    @Test
+    void theListStaysCurrentIfAProxyAlternatesBetweenAWholeAndAPartialExport() {
+        List<Link.Requests> behind = new ArrayList<>(List.of(whole("x"), partial("x")));
+        answers.put(1, known -> {
+            Collections.rotate(behind, 1);
+            return behind.get(1).next(null);
+        });
+        passSeconds(1);
+
+        for (int i = 0; i < 200; i++) {
+            nanos += Ticks.PAUSE.toNanos() / 2;
+            assertThat(instances()).hasSize(1);
+            tick();
+        }
     }
 
     @Test
