@@ -7,7 +7,8 @@ export const isPresent = member => member.state === "alive" || member.state === 
 export const hasFailed = member => member.state === "failed";
 export const REASONS = { silent: "no answer", refused: "its host refuses connections", withdrew: "it withdrew by itself" };
 const COMPARE_CERTIFICATES = "Compare gossip.ssl.bundle: all nodes need a valid certificate from an authority that the others trust.";
-const WITHOUT_UDP = "Without UDP, callers may miss a new instance for a minute or more, and keep avoiding one that has recovered.";
+const WITHOUT_UDP = "Lost packets, or a firewall at either end that drops UDP. "
+  + "While that lasts, callers may miss a new instance for a minute or more, and keep avoiding one that has recovered.";
 const OPEN_UDP = "Open the gossip port for UDP in both directions.";
 const MERGED = "Two clusters that did not know each other have merged"; // how the warning of serf/Mergers begins
 const TCP_ALONE = " answers over TCP but not over UDP"; // in the warning of memberlist's Probe, which repeats it every ten minutes
@@ -69,7 +70,7 @@ export function findings({ now, self, members, present, history, views, expected
   const withoutUdp = (self.warnings ?? []).find(warning => lacksUdp(warning) && now - Date.parse(warning.time) < 11 * MINUTE);
   if (withoutUdp) {
     const member = withoutUdp.text.slice(0, withoutUdp.text.lastIndexOf(TCP_ALONE));
-    add("bad", member + TCP_ALONE, "A firewall drops UDP. " + WITHOUT_UDP, OPEN_UDP);
+    add("warn", member + TCP_ALONE, WITHOUT_UDP + " This was reported " + ago(now - Date.parse(withoutUdp.time)) + ".", OPEN_UDP);
   }
   const warning = warnings.find(({ time }) => now - Date.parse(time) < 10 * MINUTE);
   if (warning && !self.isolated) {
@@ -121,7 +122,7 @@ export function findings({ now, self, members, present, history, views, expected
   }
   const silent = views.filter(view => !view.answered);
   if (lasts("silence", silent.length > 0 && !warning && !withoutUdp)) {
-    add("warn", sentence(silent, "does", "do") + " not answer this node over UDP", "Lost packets, or a firewall that drops UDP. " + WITHOUT_UDP, OPEN_UDP);
+    add("warn", sentence(silent, "does", "do") + " not answer this node over UDP", WITHOUT_UDP, OPEN_UDP);
   }
   const unhealthy = [{ member: self.name, healthScore: self.healthScore }, ...views].filter(view => view.healthScore > 0 && present.length > 1);
   if (lasts("health", unhealthy.length > 0)) {
