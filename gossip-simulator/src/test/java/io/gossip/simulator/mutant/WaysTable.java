@@ -41,7 +41,10 @@ class WaysTable {
                     Way.REGULAR_PUSH_PULL,
                     6,
                     new Trial(MEMBERLIST, 30, "partition n2 udp for 3s; meta n1 100", 3, 90, AGREEMENT)),
-            new Row(Way.EARLY_PUSH_PULL, 6, new Trial(MEMBERLIST, 3, "join 47 0s", 0, 5, AGREEMENT)),
+            new Row(
+                    Way.EARLY_PUSH_PULL,
+                    5,
+                    new Trial(MEMBERLIST, 3, "loss 10%; reset 10%; join 97 0s", 0, 70, AGREEMENT)),
             new Row(Way.DIRECT_ANNOUNCEMENT, 3, new Trial(SERF, 100, "meta 20% 150", 0, 10, AGREEMENT)),
             new Row(Way.DIRECT_LEAVE, 3, new Trial(SERF, 100, "leave 20%", 0, 10, AGREEMENT)),
             new Row(Way.DIRECT_SUSPICION, 3, new Trial(SERF, 100, "kill 33% silent", 0, 15, AGREEMENT)),
