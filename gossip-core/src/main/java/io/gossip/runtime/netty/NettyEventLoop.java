@@ -21,6 +21,7 @@ public final class NettyEventLoop implements EventLoop {
 
     private final io.netty.channel.EventLoop loop;
     private final LoopMemory memory;
+    private final int earlierShortages;
     private final LoopFailures failures = new LoopFailures(this);
     private final TimerQueue timers = new TimerQueue(new Driver());
 
@@ -37,6 +38,7 @@ public final class NettyEventLoop implements EventLoop {
     NettyEventLoop(io.netty.channel.EventLoop loop, LoopMemory memory) {
         this.loop = loop;
         this.memory = memory;
+        this.earlierShortages = shortages();
     }
 
     /**
@@ -84,7 +86,14 @@ public final class NettyEventLoop implements EventLoop {
         if (failures.fatal().isEmpty() && loop.isShuttingDown()) {
             return Optional.of(new IllegalStateException("the event loop has ended"));
         }
+        if (failures.fatal().isEmpty() && shortages() != earlierShortages) {
+            return Optional.of(new OutOfMemoryError("on the event loop"));
+        }
         return failures.fatal();
+    }
+
+    private int shortages() {
+        return loop instanceof LastingLoop lasting ? lasting.shortages.get() : 0;
     }
 
     @Override

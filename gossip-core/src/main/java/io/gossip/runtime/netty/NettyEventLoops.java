@@ -4,6 +4,8 @@ import io.gossip.runtime.DaemonThreadFactory;
 import io.gossip.runtime.Settings;
 import io.netty.channel.EventLoop;
 import io.netty.channel.EventLoopGroup;
+import io.netty.channel.IoEventLoop;
+import io.netty.channel.IoHandlerFactory;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.nio.NioIoHandler;
 import io.netty.util.Version;
@@ -11,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -35,7 +38,12 @@ public final class NettyEventLoops implements AutoCloseable {
     public NettyEventLoops(String name, int threads) {
         Settings.atLeast("threads", threads, 1);
         try {
-            group = new MultiThreadIoEventLoopGroup(threads, new DaemonThreadFactory(name), NioIoHandler.newFactory());
+            group = new MultiThreadIoEventLoopGroup(threads, new DaemonThreadFactory(name), NioIoHandler.newFactory()) {
+                @Override
+                protected IoEventLoop newChild(Executor executor, IoHandlerFactory handlers, Object... unused) {
+                    return new LastingLoop(this, executor, handlers);
+                }
+            };
         } catch (NoClassDefFoundError | IncompatibleClassChangeError e) {
             List<String> old = Version.identify(EventLoop.class.getClassLoader()).values().stream()
                     .filter(jar -> jar.artifactVersion().matches("4\\.[01]\\..*"))
