@@ -54,6 +54,9 @@ public final class GossipNode implements AutoCloseable {
     private volatile FirstJoin firstJoin;
     private volatile boolean closed;
 
+    /** Whether the node was taken out of a real cluster. It would own every key, unlike the node of a test, which should. */
+    private volatile boolean withdrawn;
+
     private GossipNode(NodePlan plan, MemberLog memberLog, Serf serf, NodeResources resources) {
         this.plan = plan;
         this.memberLog = memberLog;
@@ -117,7 +120,7 @@ public final class GossipNode implements AutoCloseable {
     public KeyOwners keyOwners(String service) {
         return new KeyOwners(
                 service,
-                () -> firstJoin.isOver(OWNERS_WAIT) && serf.state() != SerfState.SHUTDOWN
+                () -> firstJoin.isOver(OWNERS_WAIT) && !withdrawn && serf.state() != SerfState.SHUTDOWN
                         ? catalog.current()
                         : Catalog.EMPTY,
                 () -> serf.self().name(),
@@ -214,10 +217,11 @@ public final class GossipNode implements AutoCloseable {
     }
 
     /**
-     * Closes all sockets, unless this node is disconnected already. From then on the node sees only itself. Call {@link #leave} first, or
-     * the other nodes will treat this one as failed.
+     * Closes all sockets, unless this node is disconnected already. From then on the node sees only itself, and names no
+     * {@linkplain #keyOwners owner of a key} unless it came from {@link #runIn}. Call {@link #leave} first, or the other nodes will treat this one as failed.
      */
     public synchronized void disconnect() {
+        withdrawn = resources.network != NodeResources.Network.GIVEN;
         if (!closed && resources.network != NodeResources.Network.NONE) {
             restart(() -> NodeResources.disconnected(plan));
         }
@@ -269,6 +273,7 @@ public final class GossipNode implements AutoCloseable {
         firstJoin = next.start(() -> serf.restart(settings(plan, next, keys), next.environment, plan.metrics())
                 .thenApply(done -> FirstJoin.begin(serf, next)));
         resources = next;
+        withdrawn &= next.network == NodeResources.Network.NONE;
         if (closed) {
             shutdown();
         }
@@ -296,7 +301,8 @@ public final class GossipNode implements AutoCloseable {
     /**
      * Why this node stopped working although it was not closed: its event loop has ended, an {@link Error} such as a
      * {@link NoClassDefFoundError} was thrown there, or exceptions keep being thrown ({@link io.gossip.runtime.LoopFailures}). The log has
-     * the stack trace. Such a node still shows the members it knew last. It does not recover: close it and start a new one.
+     * the stack trace. Such a node still shows the members it knew last. It does not recover by itself: call {@link #disconnect} and
+     * {@link #connect}, as the Spring Boot starter does.
      *
      * @return the cause; empty while the node works, and once it is closed
      */

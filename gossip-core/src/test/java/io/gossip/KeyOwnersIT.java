@@ -62,6 +62,19 @@ class KeyOwnersIT {
         }
     }
 
+    @Test
+    void aNodeOwnsNothingWhileItIsTakenOutOfItsCluster() {
+        try (GossipNode node = start("a")) {
+            KeyOwners owners = node.keyOwners("billing");
+
+            node.disconnect();
+            assertThat(countMine(owners)).isZero();
+
+            node.connect();
+            await().until(() -> owners.isMine("7"));
+        }
+    }
+
     private static long countMine(KeyOwners owners) {
         return IntStream.range(0, 100).filter(key -> owners.isMine("" + key)).count();
     }

@@ -64,7 +64,7 @@ public final class LoopFailures {
                 cause.getClass(),
                 more -> log.error("A task on the event loop failed: {} ({} more like this)", task, more, cause));
         if (oneTooMany) {
-            log.error("This node no longer works; close it and start a new one", cause);
+            log.error("This node no longer works, and must be replaced", cause);
         }
     }
 
