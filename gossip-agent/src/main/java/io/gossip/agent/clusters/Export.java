@@ -99,6 +99,13 @@ final class Export {
                 .flatMap(service -> instancesOf(service, catalog))
                 .anyMatch(not(ServiceInstance::suspected));
         boolean alone = members.stream().filter(Export::answers).limit(2).count() < 2;
+        if (members.size() == 1
+                && hasMetOthers) { // the node was stopped or replaced, and knows as little as at its start
+            hasMetOthers = false;
+            hasSeenAny = false;
+            warm = false;
+            warmingSince = nanoTime.getAsLong();
+        }
         if ((!alone && !hasMetOthers) || (seesAny && !hasSeenAny)) {
             warmingSince = nanoTime.getAsLong();
         }

@@ -62,6 +62,15 @@ class ExportTest {
     }
 
     @Test
+    void anAgentWhoseNodeWasStoppedOrReplacedNeverExportsAnEmptyList() {
+        assertThat(of(alive("a", "billing"))).isNotNull();
+
+        assertThat(of()).isNull();
+        assertThat(of(alive("other", "gossip-agent"))).isNull();
+        assertThat(of(alive("a", "billing"))).isNotNull();
+    }
+
+    @Test
     void aSidecarThatReachesNoSeedTakesItselfForCutOff() {
         ownService = "billing";
         assertThat(of()).isNull();
