@@ -61,6 +61,12 @@
             <artifactId>jackson-annotations</artifactId>
             <scope>provided</scope>
         </dependency>
+        <!-- Reads the emergency file. -->
+        <dependency>
+            <groupId>tools.jackson.core</groupId>
+            <artifactId>jackson-core</artifactId>
+            <optional>true</optional>
+        </dependency>
         <!-- The actuator endpoint. -->
         <dependency>
             <groupId>org.springframework.boot</groupId>

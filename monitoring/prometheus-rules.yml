@@ -107,6 +107,14 @@ groups:
         annotations:
           summary: Callers do not find {{ $labels.instance }}, because another instance has its name
           description: Remove gossip.node-name, or make it unique.
+      - alert: GossipEmergencyFile
+        expr: gossip_emergency_file > 0
+        for: 15m
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ $labels.instance }} has an emergency file"
+          description: Its lists do not follow deployments. The health component gossip says what the file does. Remove the file when the emergency is over.
       - alert: GossipInstanceAvoided
         expr: gossip_loadbalancer_avoided > 0
         for: 5m

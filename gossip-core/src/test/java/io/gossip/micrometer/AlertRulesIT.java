@@ -325,6 +325,14 @@ class AlertRulesIT {
     }
 
     @Test
+    void anEmergencyFileIsForgotten() throws Exception {
+        startCluster(2);
+        running.get(0).registry().gauge("gossip.emergency.file", 1);
+        run(Duration.ofMinutes(20));
+        assertFired("GossipEmergencyFile");
+    }
+
+    @Test
     void anImportIsStaleAndCallsFailOver() throws Exception {
         startCluster(2);
         PrometheusMeterRegistry registry = running.get(0).registry();
@@ -346,6 +354,7 @@ class AlertRulesIT {
         known.add("gossip_members_expected");
         // Of the starter and the agent.
         known.addAll(List.of(
+                "gossip_emergency_file",
                 "gossip_loadbalancer_avoided",
                 "gossip_loadbalancer_fallback_total",
                 "gossip_import_age_seconds",

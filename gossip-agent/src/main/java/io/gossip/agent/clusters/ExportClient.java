@@ -1,6 +1,7 @@
 package io.gossip.agent.clusters;
 
 import io.gossip.agent.internal.Http;
+import io.gossip.spring.boot.internal.ListedServices;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.ConnectException;
@@ -147,7 +148,7 @@ final class ExportClient implements Link.Network {
         try (InputStream in = body;
                 InputStream plain =
                         "gzip".equalsIgnoreCase(connection.getContentEncoding()) ? new GZIPInputStream(in) : in) {
-            byte[] json = plain.readNBytes(ExportReader.MAX_ANSWER_BYTES + 1);
+            byte[] json = plain.readNBytes(ListedServices.MAX_BYTES + 1);
             return new Download(connection.getHeaderField(HttpHeaders.ETAG), json, whole);
         }
     }

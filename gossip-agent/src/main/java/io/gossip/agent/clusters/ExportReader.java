@@ -1,37 +1,20 @@
 package io.gossip.agent.clusters;
 
 import io.gossip.discovery.internal.ProxiedInstance;
-import io.gossip.runtime.Printable;
 import io.gossip.spring.boot.internal.ImportedService;
+import io.gossip.spring.boot.internal.ListedServices;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.TreeMap;
 import java.util.function.BiConsumer;
-import tools.jackson.core.JacksonException;
-import tools.jackson.core.StreamReadConstraints;
-import tools.jackson.core.json.JsonFactory;
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Turns the answer of another cluster, which may contain anything, into instances under the names that they have here. Not
  * thread-safe.
  */
 final class ExportReader {
-
-    static final int MAX_ANSWER_BYTES = 8_000_000;
-    static final int MAX_INSTANCE_BYTES = 16_000;
-
-    /** Bounds the memory that an answer of tiny values takes. */
-    private static final JsonMapper JSON = new JsonMapper(JsonFactory.builder()
-            .streamReadConstraints(
-                    StreamReadConstraints.builder().maxTokenCount(1_000_000).build())
-            .build());
 
     private record Omission(String service, String reason) {}
 
@@ -55,35 +38,24 @@ final class ExportReader {
      */
     Map<String, List<ProxiedInstance>> read(byte[] answer, boolean whole) throws IOException {
         omissions.clear();
-        Map<String, JsonNode> exported = services(answer, ExportServlet.field(whole));
+        Map<String, Object> exported = services(answer, ExportServlet.field(whole));
         Map<String, List<ProxiedInstance>> services = new HashMap<>();
         int count = 0;
         int bytes = 0;
         for (String service : settings.services()) {
-            List<ProxiedInstance> instances = new ArrayList<>();
-            services.put(settings.localName(service), instances);
-            JsonNode entries = exported.get(service);
-            if (entries == null || !entries.isArray()) {
+            String name = settings.localName(service);
+            services.put(name, List.of());
+            if (!(exported.get(service) instanceof List<?> entries)) {
                 leaveOut(service, "that cluster does not export it");
                 continue;
             }
-            Set<String> ids = new HashSet<>();
-            for (JsonNode entry : entries) {
-                try {
-                    ProxiedInstance instance = instance(service, entry);
-                    int size = instance.bytes();
-                    require(size <= MAX_INSTANCE_BYTES, "it has more than " + MAX_INSTANCE_BYTES + " bytes");
-                    require(ids.add(instance.id()), "its id is repeated");
-                    instances.add(instance);
-                    bytes += size;
-                } catch (IllegalArgumentException e) {
-                    leaveOut(service, "an instance is invalid: " + Printable.of(String.valueOf(e.getMessage())));
-                }
-                if (++count > room.instances() || bytes > room.bytes()) {
-                    throw new IOException("it has more than the " + room.instances() + " instances or " + room.bytes()
-                            + " bytes that this import may hold");
-                }
-            }
+            count += entries.size();
+            requireRoom(count, bytes);
+            List<ProxiedInstance> instances = ListedServices.instances(
+                    name, entries, ServiceCopy.LINKED_VERSION, this::imported, why -> leaveOut(service, why));
+            bytes += instances.stream().mapToInt(ProxiedInstance::bytes).sum();
+            requireRoom(count, bytes);
+            services.put(name, instances);
         }
         return services;
     }
@@ -98,58 +70,30 @@ final class ExportReader {
         ignored.accept(service, reason);
     }
 
-    private static Map<String, JsonNode> services(byte[] answer, String field) throws IOException {
-        if (answer.length > MAX_ANSWER_BYTES) {
-            throw new IOException("its answer has more than " + MAX_ANSWER_BYTES + " bytes");
+    private void requireRoom(int count, int bytes) throws IOException {
+        if (count > room.instances() || bytes > room.bytes()) {
+            throw new IOException("it has more than the " + room.instances() + " instances or " + room.bytes()
+                    + " bytes that this import may hold");
         }
-        try {
-            JsonNode services = JSON.readTree(answer).path(field);
-            if (services.isObject()) {
-                Map<String, JsonNode> byName = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
-                services.forEachEntry(byName::put);
-                return byName;
-            }
-        } catch (JacksonException e) {
-            throw new IOException("its answer is no export: " + e.getOriginalMessage(), e);
-        }
-        throw new IOException("its answer is no export");
     }
 
-    /** The id stays, so that a key has the same owner for the callers of both clusters. */
-    private ProxiedInstance instance(String service, JsonNode entry) {
-        JsonNode id = entry.path("id");
-        JsonNode host = entry.path("host");
-        require(
-                id.isString()
-                        && host.isString()
-                        && entry.path("port").isInt()
-                        && entry.path("secure").isBoolean(),
-                "it needs the fields id, host, port and secure");
-        Map<String, String> metadata = new HashMap<>();
-        entry.path("metadata").forEachEntry((key, value) -> {
-            require(value.isString(), "its metadata is not text");
-            metadata.put(key, value.stringValue());
-        });
-        metadata.remove(ImportedService.STALE);
+    private static Map<String, Object> services(byte[] answer, String field) throws IOException {
+        Map<String, Object> services;
+        try {
+            services = ListedServices.asMap(ListedServices.parse(answer).get(field));
+        } catch (IOException e) {
+            throw new IOException("its answer is no export: " + e.getMessage(), e);
+        }
+        if (services == null) {
+            throw new IOException("its answer is no export");
+        }
+        return services;
+    }
+
+    private Map<String, String> imported(Map<String, String> metadata) {
         metadata.put(ImportedService.IMPORTED_FROM, settings.name());
         // Both regions may have a zone named "a".
         metadata.computeIfPresent("zone", (key, zone) -> settings.name() + "/" + zone);
-        return new ProxiedInstance(
-                settings.localName(service),
-                id.stringValue(),
-                host.stringValue(),
-                "",
-                entry.path("port").intValue(),
-                entry.path("secure").booleanValue(),
-                ProxiedInstance.UP,
-                ServiceCopy.LINKED_VERSION,
-                metadata,
-                Map.of());
-    }
-
-    private static void require(boolean condition, String otherwise) {
-        if (!condition) {
-            throw new IllegalArgumentException(otherwise);
-        }
+        return metadata;
     }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 
 import io.gossip.discovery.internal.ProxiedInstance;
+import io.gossip.spring.boot.internal.ListedServices;
 import java.io.IOException;
 import java.net.URI;
 import java.util.ArrayList;
@@ -58,12 +59,12 @@ class ExportReaderTest {
                 "{'id':'gossip-import','host':'h','port':0,'secure':false}",
                 "{'id':'b','host':'me@h/\\n','port':80,'secure':false}",
                 "{'id':'b','host':'h','port':99999999999,'secure':false}",
-                "{'id':'b','host':'h','port':'80','secure':false}",
+                "{'id':'b','host':'h','port':'http','secure':false}",
                 "{'id':'b','host':'h','port':80,'secure':false,'metadata':{'a':{}}}",
                 "{'id':'b','host':'h','port':80,'secure':false,'metadata':{'a':'LARGE'}}"
             })
     void anInvalidInstanceIsLeftOutAndReported(String invalid) throws IOException {
-        String second = invalid.replace("LARGE", "x".repeat(ExportReader.MAX_INSTANCE_BYTES));
+        String second = invalid.replace("LARGE", "x".repeat(ListedServices.MAX_INSTANCE_BYTES));
 
         assertThat(read("{'services':{'billing':[" + VALID + "," + second + "]}}")
                         .get("billing-west"))
@@ -88,7 +89,7 @@ class ExportReaderTest {
     @Test
     void anAnswerBeyondALimitIsRefusedAsAWhole() {
         String two = "{'services':{'billing':[" + VALID + "," + VALID.replace("'a'", "'b'") + "]}}";
-        assertThatIOException().isThrownBy(() -> read(two + " ".repeat(ExportReader.MAX_ANSWER_BYTES)));
+        assertThatIOException().isThrownBy(() -> read(two + " ".repeat(ListedServices.MAX_BYTES)));
         assertThatIOException().isThrownBy(() -> read("{'services':{'other':[" + "{},".repeat(600_000) + "{}]}}"));
         assertThatIOException().isThrownBy(() -> read("[".repeat(100_000)));
 

@@ -9,6 +9,9 @@ import io.gossip.serf.Serf;
 import io.gossip.spring.boot.event.GossipEventPublisher;
 import io.gossip.spring.boot.event.GossipQueryHandler;
 import io.gossip.spring.boot.event.GossipSubscriptions;
+import io.gossip.spring.boot.internal.EmergencyFile;
+import io.gossip.spring.boot.internal.NodeKeeper;
+import io.gossip.spring.boot.internal.SpareLists;
 import io.gossip.transport.AddressLookup;
 import io.gossip.transport.TransportFactory;
 import io.gossip.wire.CodecFactory;
@@ -89,6 +92,18 @@ public final class GossipAutoConfiguration {
         return new NodeCloser(properties.leaveTimeout());
     }
 
+    @Bean
+    @ConditionalOnMissingBean
+    SpareLists gossipSpareLists() {
+        return new SpareLists();
+    }
+
+    @Bean
+    @ConditionalOnMissingBean
+    EmergencyFile gossipEmergencyFile(GossipProperties properties, SpareLists lists) {
+        return new EmergencyFile(properties.enabled() ? properties.emergencyFile() : null, lists);
+    }
+
     // NodeCloser closes the node: the inferred destroy method, close(), would wait for the leave a second time.
     @Bean(destroyMethod = "")
     @ConditionalOnMissingBean
@@ -97,6 +112,7 @@ public final class GossipAutoConfiguration {
             NodeSettings settings,
             GossipEventPublisher events,
             NodeCloser closer,
+            EmergencyFile emergency,
             ApplicationStartup startup,
             ObjectProvider<SslBundles> bundles,
             ObjectProvider<MemberlistMetrics> metrics,
@@ -108,7 +124,7 @@ public final class GossipAutoConfiguration {
         }
         MemberlistMetrics reports = metrics.getIfAvailable(() -> MemberlistMetrics.NONE);
         GossipBuilder builder = settings.node(bundle -> NodeCertificate.of(bundle, bundles.getIfAvailable()))
-                .connected(properties.enabled() && !NodeConnection.waitsForTheLifecycle())
+                .connected(properties.enabled() && !NodeConnection.waitsForTheLifecycle() && !emergency.stopsNode())
                 .metrics(reports)
                 // Events queue up in the publisher, so the node cannot see that listeners are slow: the publisher
                 // reports merged events.
@@ -191,11 +207,18 @@ public final class GossipAutoConfiguration {
         };
     }
 
+    @Bean
+    @ConditionalOnMissingBean
+    NodeKeeper gossipNodeKeeper(GossipNode node, EmergencyFile emergency, SpareLists lists) {
+        return new NodeKeeper(node, emergency::stopsNode, lists, System::nanoTime);
+    }
+
     // A child context must not disconnect the node of its parent when it closes.
     @Bean
     @ConditionalOnMissingBean
-    NodeConnection gossipNodeConnection(GossipNode node, GossipProperties properties) {
-        return new NodeConnection(node, properties);
+    NodeConnection gossipNodeConnection(
+            GossipNode node, GossipProperties properties, EmergencyFile emergency, NodeKeeper keeper) {
+        return new NodeConnection(node, properties, emergency, keeper);
     }
 
     /**

@@ -2,12 +2,18 @@ package io.gossip.spring.boot;
 
 import io.gossip.GossipNode;
 import io.gossip.serf.SerfState;
+import io.gossip.spring.boot.internal.EmergencyFile;
+import io.gossip.spring.boot.internal.NodeKeeper;
+import io.gossip.spring.boot.internal.Poller;
+import java.time.Duration;
+import java.util.List;
 import org.springframework.context.SmartLifecycle;
 import org.springframework.context.support.DefaultLifecycleProcessor;
 import org.springframework.core.SpringProperties;
 
 /**
- * Disconnects the node from the network while the context is stopped.
+ * Disconnects the node from the network while the context is stopped. While it runs, the {@link NodeKeeper} decides. That has a
+ * thread of its own, because it may wait for a hanging event loop, and the emergency file must be followed meanwhile.
  *
  * <p>Spring stops a context before a JVM checkpoint, which allows no open sockets, and starts it after the restore,
  * possibly on another machine. With a checkpoint on refresh, and in training runs that exit on refresh, beans are
@@ -15,15 +21,22 @@ import org.springframework.core.SpringProperties;
  */
 final class NodeConnection implements SmartLifecycle {
 
+    private static final Duration PAUSE = Duration.ofSeconds(1);
+
     private final GossipNode node;
     private final GossipProperties properties;
+    private final EmergencyFile emergency;
+    private final NodeKeeper keeper;
+    private volatile List<Poller> pollers = List.of();
     private volatile boolean connects;
     private volatile boolean running;
 
-    NodeConnection(GossipNode node, GossipProperties properties) {
+    NodeConnection(GossipNode node, GossipProperties properties, EmergencyFile emergency, NodeKeeper keeper) {
         this.node = node;
         this.properties = properties;
-        this.connects = properties.enabled() && waitsForTheLifecycle();
+        this.emergency = emergency;
+        this.keeper = keeper;
+        this.connects = properties.enabled() && (waitsForTheLifecycle() || emergency.stopsNode());
     }
 
     /**
@@ -41,13 +54,20 @@ final class NodeConnection implements SmartLifecycle {
 
     @Override
     public void start() {
-        if (connects) {
+        emergency.read(); // this may be another day and machine
+        if (connects && emergency.stopsNode()) {
+            keeper.holdBack();
+        } else if (connects) {
             NodeSettings.namingProperties(properties, () -> {
                 node.connect();
                 return node;
             });
             FailFast.check(node, properties);
         }
+        Poller keeping = new Poller("gossip-keeper", PAUSE, keeper::check);
+        pollers = emergency.isConfigured()
+                ? List.of(keeping, new Poller("gossip-emergency-file", PAUSE, emergency::read))
+                : List.of(keeping);
         running = true;
     }
 
@@ -55,6 +75,7 @@ final class NodeConnection implements SmartLifecycle {
     @Override
     public void stop() {
         running = false;
+        pollers.forEach(Poller::stop);
         if (node.isConnected() && node.serf().state() == SerfState.ALIVE) {
             try {
                 NodeCloser.leave(node, properties.leaveTimeout());

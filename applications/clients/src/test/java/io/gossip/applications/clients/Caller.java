@@ -3,6 +3,8 @@ package io.gossip.applications.clients;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.gossip.GossipNode;
+import io.gossip.spring.boot.internal.EmergencyFile;
 import io.gossip.serf.Serf;
 import java.time.Duration;
 import java.util.HashMap;
@@ -27,7 +29,7 @@ final class Caller implements AutoCloseable {
 
     Caller(boolean reactive, Retry retry, String seed, String... further) {
         context = new SpringApplicationBuilder(
-                        reactive ? ReactiveCaller.class : ServletCaller.class, ChosenPorts.class, OwnAnswers.class)
+                        reactive ? ReactiveCaller.class : ServletCaller.class, ChosenPorts.class, OwnAnswers.class, NodeLoop.class)
                 .web(reactive ? WebApplicationType.REACTIVE : WebApplicationType.SERVLET)
                 .profiles(retry == Retry.SPRING_RETRY ? "retry" : "no-retry")
                 .run(Stream.concat(
@@ -41,6 +43,18 @@ final class Caller implements AutoCloseable {
     /** The same one each time, so that it keeps its connections. */
     Sender sender(Client client, Service service) {
         return senders.computeIfAbsent(List.of(client, service), key -> client.create(context, service));
+    }
+
+    GossipNode node() {
+        return context.getBean(GossipNode.class);
+    }
+
+    NodeLoop loop() {
+        return context.getBean(NodeLoop.class);
+    }
+
+    String emergencyStatus() {
+        return String.valueOf(context.getBean(EmergencyFile.class).status());
     }
 
     Set<Integer> takeChosenPorts() {

@@ -182,6 +182,17 @@ class ConfigServerLookupIT {
     }
 
     @Test
+    void findsTheServerInTheEmergencyFileWhileAllNodesAreStopped() throws IOException {
+        Path file = configuration.resolve("emergency.json");
+        ConfigurableApplicationContext server = startServer("gossip.enabled=false");
+        Files.writeString(file, """
+                { "services": { "configserver": [ { "host": "127.0.0.1", "port": %d } ] }, "node": "stopped" }"""
+                .formatted(port(server)));
+
+        assertThat(greeting(startShop("gossip.emergency-file=" + file))).isEqualTo("hello");
+    }
+
+    @Test
     void reportsWhyThereIsNoServer() {
         startServer("spring.application.name=settings");
 

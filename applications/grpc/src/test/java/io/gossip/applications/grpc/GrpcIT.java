@@ -4,6 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.awaitility.Awaitility.await;
 
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.io.TempDir;
+import org.awaitility.core.ConditionFactory;
 import io.gossip.Gossip;
 import io.gossip.GossipNode;
 import io.grpc.Attributes;
@@ -52,11 +57,14 @@ class GrpcIT {
     private Channel billing;
     private LostConnections connections;
 
+    @TempDir
+    private Path folder;
+
     @BeforeEach
     void startClient() {
         shop = new SpringApplicationBuilder(ShopApplication.class, LostConnections.class)
                 .web(WebApplicationType.NONE)
-                .run("--gossip.bind-port=0", "--gossip.seeds=", "--spring.application.name=shop");
+                .run("--gossip.bind-port=0", "--gossip.seeds=", "--spring.application.name=shop", "--gossip.emergency-file=" + folder.resolve("emergency.json"));
         billing = shop.getBean(Channel.class);
         connections = shop.getBean(LostConnections.class);
     }
@@ -92,6 +100,27 @@ class GrpcIT {
         await().untilAsserted(() ->
                 assertThat(instances()).extracting(ServiceInstance::getPort).containsExactly(server.grpcPort));
         assertThat(Billing.instance(billing)).isEqualTo("only");
+    }
+
+    @Test
+    void noCallFailsWhileTheEmergencyFileStopsTheNodeAndGoesAway() throws IOException {
+        Path file = folder.resolve("emergency.json");
+        GossipNode node = shop.getBean(GossipNode.class);
+        start("usual", WebApplicationType.NONE);
+        Server spare = start("spare", WebApplicationType.NONE);
+        await().untilAsserted(() -> assertThat(answering()).containsExactly("spare", "usual"));
+        // Any failed call ends the wait with its exception.
+        ConditionFactory calling = await().atMost(Duration.ofSeconds(60)).pollInterval(Duration.ofMillis(1));
+
+        Files.writeString(file, """
+                { "services": { "billing": [ { "host": "localhost", "port": 1, "metadata": { "gRPC_port": %d } } ] },
+                  "node": "stopped" }""".formatted(spare.grpcPort));
+        calling.until(() -> answering().equals(Set.of("spare")) && !node.isConnected());
+
+        Files.delete(file);
+        calling.until(() -> answering().equals(Set.of("spare")) && node.isConnected());
+        node.serf().join(List.of(spare.context.getBean(GossipNode.class).advertisedAddress().toString())).join();
+        calling.until(() -> answering().equals(Set.of("spare", "usual")));
     }
 
     @Test

@@ -2,6 +2,9 @@ package io.gossip.spring.boot.actuate;
 
 import io.gossip.GossipNode;
 import io.gossip.spring.boot.GossipAutoConfiguration;
+import io.gossip.spring.boot.internal.EmergencyFile;
+import io.gossip.spring.boot.internal.NodeKeeper;
+import java.util.Optional;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
@@ -20,8 +23,14 @@ public final class GossipHealthContributorAutoConfiguration {
 
     @Bean
     @ConditionalOnMissingBean(name = {"gossipHealthIndicator", "gossipHealthContributor"})
-    HealthContributor gossipHealthContributor(GossipNode node, Environment environment) {
-        return new GossipHealthIndicator(
-                node, environment.getProperty("management.health.gossip.down-when-isolated", Boolean.class, false));
+    HealthContributor gossipHealthContributor(
+            GossipNode node, Environment environment, EmergencyFile emergency, NodeKeeper keeper) {
+        boolean downWhenIsolated =
+                environment.getProperty("management.health.gossip.down-when-isolated", Boolean.class, false);
+        return new GossipHealthIndicator(node, downWhenIsolated, health -> {
+            Optional.ofNullable(emergency.status()).ifPresent(status -> health.withDetail("emergencyFile", status));
+            Optional.ofNullable(keeper.trouble())
+                    .ifPresent(why -> health.down().withDetail("error", "The node cannot start again: " + why));
+        });
     }
 }

@@ -7,6 +7,7 @@ import io.gossip.serf.NameConflict;
 import io.gossip.serf.Serf;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.springframework.boot.health.contributor.AbstractHealthIndicator;
 import org.springframework.boot.health.contributor.Health;
@@ -17,7 +18,7 @@ import org.springframework.boot.health.contributor.Status;
  *
  * <p>The health is {@code UP} while the node is a member, {@code OUT_OF_SERVICE} while it leaves and {@code DOWN} once
  * it is closed. It is also {@code DOWN}, with the detail {@code error}, if the node {@linkplain GossipNode#failure() no
- * longer works}; then only a restart of the application helps.
+ * longer works}, until the starter has replaced it.
  *
  * <p>It is {@code OUT_OF_SERVICE}, with the detail {@code nameConflict}, while other nodes do not see this one because
  * {@linkplain Serf#nameConflict another has its name}.
@@ -27,12 +28,13 @@ import org.springframework.boot.health.contributor.Status;
  * the first node of a cluster is alone, too; {@code isolated} can be configured to mean {@code DOWN}.
  *
  * <p>The detail {@code certificate} lists the {@linkplain GossipNode#certificateWarnings warnings about the certificate}, and does not
- * change the health either.
+ * change the health either. Nor does the detail {@code emergencyFile}, which says what that file does while it exists.
  */
 public final class GossipHealthIndicator extends AbstractHealthIndicator {
 
     private final GossipNode node;
     private final boolean downWhenIsolated;
+    private final Consumer<Health.Builder> further;
 
     /**
      * Creates an indicator that is {@code UP} even if the node is isolated.
@@ -50,7 +52,13 @@ public final class GossipHealthIndicator extends AbstractHealthIndicator {
      * @param downWhenIsolated whether the health is {@code DOWN} while the node is alone and none of its seeds answers
      */
     public GossipHealthIndicator(GossipNode node, boolean downWhenIsolated) {
+        this(node, downWhenIsolated, builder -> {});
+    }
+
+    /** @param further adds what the starter knows beside the node */
+    GossipHealthIndicator(GossipNode node, boolean downWhenIsolated, Consumer<Health.Builder> further) {
         super("Gossip health check failed");
+        this.further = further;
         this.node = node;
         this.downWhenIsolated = downWhenIsolated;
     }
@@ -80,6 +88,7 @@ public final class GossipHealthIndicator extends AbstractHealthIndicator {
             case SHUTDOWN -> builder.down();
         }
         node.failure().ifPresent(builder::down);
+        further.accept(builder);
         builder.withDetail("node", serf.self().name())
                 .withDetail("address", node.advertisedAddress().toString())
                 .withDetail("alive", count(members, member -> member.status() == MemberStatus.ALIVE))

@@ -7,8 +7,11 @@ import io.gossip.serf.Serf;
 import io.gossip.spring.boot.GossipAutoConfiguration;
 import io.gossip.spring.boot.GossipBuilderCustomizer;
 import io.gossip.spring.boot.GossipProperties;
+import io.gossip.spring.boot.internal.EmergencyFile;
+import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tags;
+import io.micrometer.core.instrument.binder.MeterBinder;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
@@ -51,6 +54,17 @@ public final class GossipMetricsAutoConfiguration {
     @Order(Ordered.HIGHEST_PRECEDENCE)
     GossipBuilderCustomizer gossipMetricsRelay(NodeMeters meters, ObjectProvider<MemberlistMetrics> metrics) {
         return builder -> metrics.ifAvailable(target -> builder.metrics(meters.holdBack(target)));
+    }
+
+    @Bean
+    MeterBinder gossipEmergencyGauge(EmergencyFile emergency) {
+        return registry -> {
+            if (emergency.isConfigured()) {
+                Gauge.builder("gossip.emergency.file", emergency, file -> file.status() == null ? 0 : 1)
+                        .description("Whether the emergency file exists")
+                        .register(registry);
+            }
+        };
     }
 
     @Bean

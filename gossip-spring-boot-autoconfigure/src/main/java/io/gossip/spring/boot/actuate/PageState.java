@@ -10,6 +10,7 @@ import io.gossip.serf.MemberView;
 import io.gossip.serf.Serf;
 import io.gossip.spring.boot.actuate.GossipEndpoint.ClusterDescriptor;
 import io.gossip.spring.boot.internal.AvoidedInstances;
+import io.gossip.spring.boot.internal.EmergencyFile;
 import io.gossip.spring.boot.internal.ImportedService;
 import io.gossip.spring.boot.internal.OverloadedZones;
 import java.security.cert.X509Certificate;
@@ -43,6 +44,7 @@ final class PageState {
     private final @Nullable Integer expectedMembers;
     private final GossipEndpoint cluster;
     private final OverloadedZones zones;
+    private final EmergencyFile emergency;
     private long askedAtNanos = System.nanoTime() - PAUSE_NANOS;
     private volatile Answers answers = new Answers(List.of(), null);
 
@@ -51,7 +53,13 @@ final class PageState {
      *
      * @param expectedMembers how many members the cluster should have; null if that is unknown
      */
-    PageState(GossipNode node, @Nullable Integer expectedMembers, AvoidedInstances avoided, OverloadedZones zones) {
+    PageState(
+            GossipNode node,
+            @Nullable Integer expectedMembers,
+            AvoidedInstances avoided,
+            OverloadedZones zones,
+            EmergencyFile emergency) {
+        this.emergency = emergency;
         this.node = node;
         this.zones = zones;
         this.serf = node.serf();
@@ -74,7 +82,8 @@ final class PageState {
                         .map(own -> CertificateDescriptor.of(own, node.certificateWarnings()))
                         .orElse(null),
                 zones.overloads(),
-                imports());
+                imports(),
+                emergency.status());
     }
 
     private List<ImportDescriptor> imports() {
@@ -147,6 +156,7 @@ final class PageState {
      * @param certificate the certificate of this node; null if it has none
      * @param overloadedZones where calls that stay in their zone give instances more than twice the average
      * @param imports the services of other clusters
+     * @param emergencyFile what that file does; null while it does not exist
      */
     record StateDescriptor(
             Instant time,
@@ -157,7 +167,8 @@ final class PageState {
             @Nullable Integer expectedMembers,
             @Nullable CertificateDescriptor certificate,
             List<OverloadedZones.Overload> overloadedZones,
-            List<ImportDescriptor> imports)
+            List<ImportDescriptor> imports,
+            @Nullable String emergencyFile)
             implements OperationResponseBody {}
 
     /**

@@ -4,7 +4,10 @@ import io.gossip.discovery.Catalog;
 import io.gossip.discovery.ServiceCatalog;
 import io.gossip.discovery.internal.ServiceNames;
 import io.gossip.spring.boot.EarlyLookup;
+import io.gossip.spring.boot.GossipProperties;
+import io.gossip.spring.boot.discovery.CatalogView;
 import io.gossip.spring.boot.discovery.GossipServiceInstance;
+import io.gossip.spring.boot.internal.EmergencyFile;
 import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Objects;
@@ -26,6 +29,9 @@ import org.springframework.core.env.ConfigurableEnvironment;
 /**
  * Locates the config server in the cluster: through the seeds before the application has started, afterwards through
  * its own node. If the cluster has no config server, another registry is asked, if there is one.
+ *
+ * <p>The emergency file comes first, or no application could start during an emergency. If it stops the node, the seeds are
+ * not asked.
  *
  * <p>A test that joins no cluster does not ask the seeds either; see {@link ServerOfATest}.
  *
@@ -114,7 +120,7 @@ final class ConfigServerLocator
             known = registered.isEmpty() ? test.instances(serviceId, log) : registered;
             return known;
         }
-        Servers cluster = started == null ? seeds(serviceId, binder) : ownNode(started, serviceId);
+        Servers cluster = started == null ? beforeTheStart(serviceId, binder) : ownNode(started, serviceId);
         List<ServiceInstance> found = cluster.instances.isEmpty() ? elsewhere.get() : cluster.instances;
         if (!found.isEmpty()) {
             known = found;
@@ -124,7 +130,13 @@ final class ConfigServerLocator
         return known;
     }
 
-    private static Servers seeds(String serviceId, Binder binder) {
+    private static Servers beforeTheStart(String serviceId, Binder binder) {
+        GossipProperties settings = GossipProperties.of(binder);
+        EmergencyFile.Orders emergency = EmergencyFile.peek(settings.enabled() ? settings.emergencyFile() : null);
+        List<io.gossip.discovery.ServiceInstance> listed = emergency.services().getOrDefault(serviceId, List.of());
+        if (!listed.isEmpty() || emergency.stopsNode()) {
+            return new Servers(wrap(listed), "the emergency file stops the node, and does not list it");
+        }
         try {
             return Servers.of(EarlyLookup.services(binder, serviceId), serviceId);
         } catch (UncheckedIOException e) {
@@ -133,6 +145,11 @@ final class ConfigServerLocator
     }
 
     private static Servers ownNode(ApplicationContext started, String serviceId) {
+        CatalogView view = started.getBeanProvider(CatalogView.class).getIfAvailable();
+        if (view != null) {
+            List<ServiceInstance> instances = view.instances(serviceId);
+            return new Servers(instances, instances.isEmpty() ? "the cluster offers " + view.services() : "");
+        }
         ServiceCatalog catalog = started.getBeanProvider(ServiceCatalog.class).getIfAvailable();
         return Servers.of(catalog == null ? Catalog.EMPTY : catalog.current(), serviceId);
     }
@@ -142,12 +159,13 @@ final class ConfigServerLocator
 
         static Servers of(Catalog catalog, String serviceId) {
             return new Servers(
-                    ConfigServerLocator.instances(catalog, serviceId), "the cluster offers " + catalog.services());
+                    wrap(catalog.instances(ServiceNames.asListed(serviceId, catalog.services()))),
+                    "the cluster offers " + catalog.services());
         }
     }
 
-    private static List<ServiceInstance> instances(Catalog catalog, String serviceId) {
-        return catalog.instances(ServiceNames.asListed(serviceId, catalog.services())).stream()
+    private static List<ServiceInstance> wrap(List<io.gossip.discovery.ServiceInstance> instances) {
+        return instances.stream()
                 .<ServiceInstance>map(GossipServiceInstance::new)
                 .toList();
     }

@@ -9,6 +9,7 @@ import io.gossip.runtime.UserCode;
 import io.gossip.spring.boot.internal.LazyListeners;
 import io.gossip.spring.boot.internal.ReportsChangedEvent;
 import io.gossip.spring.boot.internal.SelfReport;
+import io.gossip.spring.boot.internal.SpareLists;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -47,6 +48,7 @@ final class CatalogHeartbeat implements SmartLifecycle, DisposableBean {
     private static final Set<String> REPORTS = Set.of(SelfReport.UNHEALTHY, SelfReport.FAILING, SelfReport.WARMTH);
 
     private final ServiceCatalog catalog;
+    private final SpareLists spare;
     private final Function<Runnable, Subscription> membersChanged;
     private final ConfigurableApplicationContext context;
     private final ThreadPoolExecutor thread = DaemonThreadFactory.executor("gossip-heartbeat", 1, 1);
@@ -55,6 +57,7 @@ final class CatalogHeartbeat implements SmartLifecycle, DisposableBean {
     private final ApplicationListener<ApplicationEvent> afterOtherListeners = this::repeatAfter;
     private final AtomicBoolean repeats = new AtomicBoolean();
     private Catalog announced = Catalog.EMPTY;
+    private SpareLists.Lists announcedSpare;
     private long changes;
 
     /** Whether the members changed during the last heartbeat, so that its listeners may have read anything. */
@@ -66,14 +69,18 @@ final class CatalogHeartbeat implements SmartLifecycle, DisposableBean {
      * Creates the heartbeat without starting it.
      *
      * @param catalog the services
+     * @param spare the lists beside the catalog
      * @param membersChanged registers a callback for changes of the member list
      * @param context publishes the events
      */
     CatalogHeartbeat(
             ServiceCatalog catalog,
+            SpareLists spare,
             Function<Runnable, Subscription> membersChanged,
             ConfigurableApplicationContext context) {
         this.catalog = catalog;
+        this.spare = spare;
+        this.announcedSpare = spare.current();
         this.membersChanged = membersChanged;
         this.context = context;
         thread.setRejectedExecutionHandler(new DiscardPolicy()); // one queued run sees all changes until it starts
@@ -82,7 +89,12 @@ final class CatalogHeartbeat implements SmartLifecycle, DisposableBean {
     @Override
     public void start() {
         LazyListeners.create(context, HeartbeatEvent.class, ReportsChangedEvent.class);
-        subscription = membersChanged.apply(() -> thread.execute(this::beat));
+        Subscription members = membersChanged.apply(() -> thread.execute(this::beat));
+        Subscription lists = spare.onChange(() -> thread.execute(this::beat));
+        subscription = () -> {
+            members.close();
+            lists.close();
+        };
         // Spring calls listeners of the same order in the order in which they were added.
         context.addApplicationListener(afterOtherListeners);
         // Announces the services that were found before the start.
@@ -99,6 +111,11 @@ final class CatalogHeartbeat implements SmartLifecycle, DisposableBean {
     /** Compares identity: the services may have changed and changed back, and a listener has read them in between. */
     @SuppressWarnings("ReferenceEquality")
     private void beat() {
+        // First, because reading the catalog may be what fails.
+        if (isRunning() && spare.current() != announcedSpare) {
+            announcedSpare = spare.current();
+            publishHeartbeat();
+        }
         boolean repeated = repeats.getAndSet(false);
         Catalog now = catalog.current();
         boolean nothingYet = changes == 0 && now.equals(Catalog.EMPTY);
@@ -108,14 +125,17 @@ final class CatalogHeartbeat implements SmartLifecycle, DisposableBean {
             if (onlyReports) {
                 listeners.run("A listener for all events", () -> context.publishEvent(new ReportsChangedEvent(this)));
             } else {
-                changes++;
-                listeners.run(
-                        "A listener for HeartbeatEvent", () -> context.publishEvent(new HeartbeatEvent(this, changes)));
+                publishHeartbeat();
                 overtaken = !thread.getQueue().isEmpty();
             }
         } else {
             overtaken = false;
         }
+    }
+
+    private void publishHeartbeat() {
+        changes++;
+        listeners.run("A listener for HeartbeatEvent", () -> context.publishEvent(new HeartbeatEvent(this, changes)));
     }
 
     private static boolean differOnlyInReports(Catalog one, Catalog other) {

@@ -6,17 +6,22 @@ import io.gossip.internal.Internal;
 import io.gossip.runtime.LogLimiter;
 import io.gossip.runtime.Printable;
 import io.gossip.spring.boot.internal.NonBlockingThreads;
+import io.gossip.spring.boot.internal.SpareLists;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.cloud.client.ServiceInstance;
@@ -28,6 +33,9 @@ import org.springframework.cloud.client.ServiceInstance;
  * <p>A lookup first uses the exact name of a service, then ignores case, because callers use the name as a host name,
  * and applications that come from Eureka often write it in capitals. A member may announce any text as its host.
  * Instances whose host cannot be part of a URL are left out, or the callers would get an exception.
+ *
+ * <p>The emergency file's lists precede the catalog, which is not even read for them. Lists that were kept when the node
+ * stopped follow it; see {@link SpareLists}.
  *
  * <p>A catalog and its lists stay the same objects until they change, so identity tells whether a conversion is current.
  * Two threads that find it outdated both convert; the results are equal.
@@ -54,13 +62,21 @@ public final class CatalogView {
     /** The services that have a usable instance. */
     private record Usable(Catalog catalog, List<String> services) {}
 
+    /** The spare lists, by names that ignore case. */
+    private record Spare(
+            SpareLists.Lists source,
+            Map<String, List<ServiceInstance>> replacing,
+            Map<String, List<ServiceInstance>> kept) {}
+
     private final ServiceCatalog catalog;
+    private final SpareLists spareLists;
     private final Supplier<CompletableFuture<?>> firstJoin;
     private final LogLimiter complaints = new LogLimiter(System::nanoTime, Duration.ofMinutes(10), 100);
     private final Map<String, Converted> converted = new ConcurrentHashMap<>();
     private volatile Found found = new Found(Catalog.EMPTY, new ConcurrentHashMap<>());
     private volatile Names names = new Names(List.of(), Map.of());
     private volatile Usable usable = new Usable(Catalog.EMPTY, List.of());
+    private volatile @Nullable Spare spare;
 
     /**
      * Creates a view of a catalog.
@@ -68,11 +84,12 @@ public final class CatalogView {
      * @param catalog the services of the cluster
      */
     public CatalogView(ServiceCatalog catalog) {
-        this(catalog, () -> CompletableFuture.completedFuture(null));
+        this(catalog, new SpareLists(), () -> CompletableFuture.completedFuture(null));
     }
 
     /** @param firstJoin completes soon, when the catalog is no longer empty merely because the node has just started */
-    CatalogView(ServiceCatalog catalog, Supplier<CompletableFuture<?>> firstJoin) {
+    CatalogView(ServiceCatalog catalog, SpareLists spareLists, Supplier<CompletableFuture<?>> firstJoin) {
+        this.spareLists = spareLists;
         this.catalog = catalog;
         this.firstJoin = firstJoin;
     }
@@ -103,8 +120,41 @@ public final class CatalogView {
      * @param service name of the service; case matters only if another service has the same name in another case
      * @return unmodifiable; the same object until the service changes
      */
-    @SuppressWarnings("ReferenceEquality") // see the class comment
     public List<ServiceInstance> instances(String service) {
+        List<ServiceInstance> replacing = replacing(service);
+        if (replacing != null) {
+            return replacing;
+        }
+        List<ServiceInstance> offered = offered(service);
+        return offered.isEmpty() ? spare().kept.getOrDefault(service, offered) : offered;
+    }
+
+    /** The instances of a service in the emergency file; null if it has none. */
+    @Nullable
+    List<ServiceInstance> replacing(String service) {
+        return spare().replacing.get(service);
+    }
+
+    @SuppressWarnings("ReferenceEquality") // see the class comment
+    private Spare spare() {
+        SpareLists.Lists now = spareLists.current();
+        Spare known = spare;
+        if (known == null || known.source != now) {
+            known = new Spare(now, convert(now.replacing()), convert(now.kept()));
+            spare = known;
+        }
+        return known;
+    }
+
+    private Map<String, List<ServiceInstance>> convert(Map<String, List<io.gossip.discovery.ServiceInstance>> lists) {
+        Map<String, List<ServiceInstance>> all = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+        lists.forEach((service, source) -> all.put(service, convert(source, Converted.NONE).instances));
+        all.values().removeIf(List::isEmpty);
+        return all.isEmpty() ? Map.of() : all;
+    }
+
+    @SuppressWarnings("ReferenceEquality") // see the class comment
+    private List<ServiceInstance> offered(String service) {
         Catalog now = catalog.current();
         Found known = found;
         if (known.catalog != now) {
@@ -134,10 +184,22 @@ public final class CatalogView {
     /**
      * The current names of all services.
      *
-     * @return unmodifiable and sorted; the same object until a service changes
+     * @return unmodifiable and sorted; the same object until a service changes, unless there are spare lists
      */
-    @SuppressWarnings("ReferenceEquality") // see the class comment
     public List<String> services() {
+        Spare more = spare();
+        if (more.replacing.isEmpty() && more.kept.isEmpty()) {
+            return offeredServices();
+        }
+        Set<String> all = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
+        all.addAll(offeredServices());
+        all.addAll(more.replacing.keySet());
+        all.addAll(more.kept.keySet());
+        return all.stream().sorted().toList();
+    }
+
+    @SuppressWarnings("ReferenceEquality") // see the class comment
+    private List<String> offeredServices() {
         Catalog now = catalog.current();
         Usable known = usable;
         if (known.catalog != now) {

@@ -4,6 +4,7 @@ import io.gossip.GossipNode;
 import io.gossip.discovery.ServiceCatalog;
 import io.gossip.serf.Serf;
 import io.gossip.spring.boot.GossipAutoConfiguration;
+import io.gossip.spring.boot.internal.SpareLists;
 import java.time.Duration;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
@@ -33,13 +34,14 @@ public final class GossipDiscoveryEventsAutoConfiguration {
 
     @Bean
     @ConditionalOnMissingBean
-    CatalogView gossipCatalogView(ServiceCatalog catalog, GossipNode node) {
-        return new CatalogView(catalog, () -> node.firstJoin(FIRST_JOIN_LIMIT));
+    CatalogView gossipCatalogView(ServiceCatalog catalog, SpareLists lists, GossipNode node) {
+        return new CatalogView(catalog, lists, () -> node.firstJoin(FIRST_JOIN_LIMIT));
     }
 
     @Bean
-    CatalogHeartbeat gossipCatalogHeartbeat(ServiceCatalog catalog, Serf serf, ConfigurableApplicationContext context) {
-        return new CatalogHeartbeat(catalog, serf::onMembersChanged, context);
+    CatalogHeartbeat gossipCatalogHeartbeat(
+            ServiceCatalog catalog, SpareLists lists, Serf serf, ConfigurableApplicationContext context) {
+        return new CatalogHeartbeat(catalog, lists, serf::onMembersChanged, context);
     }
 
     @Bean

@@ -40,6 +40,8 @@ import org.springframework.context.ApplicationContext;
  * its member {@linkplain WithdrawnEndpoints no longer offers} is left out although other registries list it. If no
  * other instance is left, it is used after all: the cluster may be wrong, and a failed call is no worse than none.
  *
+ * <p>A service in the emergency file has the instances listed there, and no others.
+ *
  * <p>Right after the start, a look-up that would find nothing, or only a fallback, waits for the node's first join.
  */
 @Internal
@@ -143,6 +145,10 @@ public final class Registries {
     }
 
     private @Nullable List<ServiceInstance> find(String service, boolean mayWait) {
+        List<ServiceInstance> replacing = members.replacing(service);
+        if (replacing != null) {
+            return replacing;
+        }
         List<ServiceInstance> own = members.instances(service);
         Duration patience = own.isEmpty() ? WITHOUT_INSTANCES : WITH_INSTANCES;
         List<ServiceInstance> found = first(before, service, patience, mayWait);

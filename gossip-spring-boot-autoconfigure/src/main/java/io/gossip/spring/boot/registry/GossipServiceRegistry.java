@@ -241,11 +241,13 @@ public final class GossipServiceRegistry implements ServiceRegistry<GossipRegist
 
     /**
      * Announces the services again if the node's address or tags have changed, because other code may have removed tags
-     * of a service.
+     * of a service. Also makes up for changes that were lost while the node was broken or closed.
      */
     synchronized void membersChanged() {
         Member now = serf.self();
-        if (!now.equals(self)) {
+        if (!now.equals(self)
+                || !passingTags.isEmpty()
+                || !now.tags().entrySet().containsAll(written.entrySet())) {
             self = now;
             announceAnyway(registered);
         }
@@ -373,8 +375,8 @@ public final class GossipServiceRegistry implements ServiceRegistry<GossipRegist
         written = tags;
         if (changes && serf.state() == SerfState.ALIVE) {
             CompletableFuture<Void> change = layout.attachment == null
-                    ? serf.changeTags(changed, layout.removed)
-                    : serf.attachments().changeTags(changed, layout.removed, layout.attachment);
+                    ? serf.changeTags(changed, passingTags)
+                    : serf.attachments().changeTags(changed, passingTags, layout.attachment);
             boolean mayShrink = size(all) <= room;
             CompletableFuture<Void> unused = change.whenComplete((done, failure) -> {
                 if (failure instanceof ConfigurationException && mayShrink) {

@@ -14,12 +14,16 @@ const MERGED = "Two clusters that did not know each other have merged"; // how t
 const TCP_ALONE = " answers over TCP but not over UDP"; // in the warning of memberlist's Probe, which repeats it every ten minutes
 
 /* Returns {level, title, cause, advice} for each problem, the most important one first. */
-export function findings({ now, self, members, present, history, views, expectedMembers, certificate, avoided, overloadedZones, imports }) {
+export function findings({ now, self, members, present, history, views, expectedMembers, certificate, avoided, overloadedZones, imports, emergencyFile }) {
   const found = [];
   const add = (level, title, cause, advice) => found.push({ level, title, cause, advice });
   const isMerger = ({ text }) => text.startsWith(MERGED), lacksUdp = ({ text }) => text.includes(TCP_ALONE);
   const warnings = (self.warnings ?? []).filter(warning => !isMerger(warning) && !lacksUdp(warning));
 
+  if (emergencyFile) {
+    add("warn", "The emergency file " + emergencyFile, "An operator has created the file. Its lists replace those on this page, and do not follow deployments.",
+      "Remove the file when the emergency is over.");
+  }
   if (self.state && self.state !== "alive") {
     add("warn", "This node " + (self.state === "leaving" ? "is leaving the cluster" : "has left the cluster"),
       "The application is stopping, or an operator made its node leave.", "Restart the application to bring it back.");

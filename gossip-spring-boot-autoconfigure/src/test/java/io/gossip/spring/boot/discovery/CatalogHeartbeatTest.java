@@ -3,12 +3,14 @@ package io.gossip.spring.boot.discovery;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.gossip.discovery.Catalog;
 import io.gossip.discovery.ServiceCatalog;
 import io.gossip.serf.Member;
 import io.gossip.serf.MemberStatus;
 import io.gossip.spring.boot.Members;
 import io.gossip.spring.boot.internal.ReportsChangedEvent;
 import io.gossip.spring.boot.internal.SelfReport;
+import io.gossip.spring.boot.internal.SpareLists;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -36,8 +38,10 @@ class CatalogHeartbeatTest {
     private volatile List<Member> members = List.of();
     private final ServiceCatalog catalog = new ServiceCatalog(this::look);
     private final GenericApplicationContext context = new GenericApplicationContext();
+    private final SpareLists spare = new SpareLists();
     private final CatalogHeartbeat heartbeat = new CatalogHeartbeat(
             catalog,
+            spare,
             subscriber -> {
                 subscribers.add(subscriber);
                 return () -> subscribers.remove(subscriber);
@@ -82,6 +86,16 @@ class CatalogHeartbeatTest {
         change(billing);
         await().untilAsserted(() ->
                 assertThat(beats).as("no event at the end of the leave").containsExactly(1L, 2L, 3L));
+    }
+
+    @Test
+    void publishesAnEventWhenSpareListsComeAndGo() {
+        heartbeat.start();
+
+        spare.keep(Catalog.of(List.of(billing)));
+        await().untilAsserted(() -> assertThat(beats).containsExactly(1L));
+        spare.releaseAll();
+        await().untilAsserted(() -> assertThat(beats).containsExactly(1L, 2L));
     }
 
     @Test

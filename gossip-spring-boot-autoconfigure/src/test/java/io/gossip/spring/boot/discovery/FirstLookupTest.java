@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import io.gossip.discovery.ServiceCatalog;
 import io.gossip.serf.Member;
 import io.gossip.spring.boot.Members;
+import io.gossip.spring.boot.internal.SpareLists;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import java.net.URI;
 import java.time.Duration;
@@ -30,7 +31,7 @@ class FirstLookupTest {
 
     private final CompletableFuture<Void> join = new CompletableFuture<>();
     private volatile List<Member> members = List.of();
-    private final CatalogView view = new CatalogView(new ServiceCatalog(() -> members), () -> join);
+    private final CatalogView view = new CatalogView(new ServiceCatalog(() -> members), new SpareLists(), () -> join);
 
     private final DiscoveryClient union =
             new UnionDiscoveryClient(view, () -> members, new ArrayList<>(), true, any -> false);

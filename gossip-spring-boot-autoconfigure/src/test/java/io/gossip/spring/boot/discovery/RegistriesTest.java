@@ -5,18 +5,27 @@ import static org.assertj.core.api.Assertions.assertThatRuntimeException;
 import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.when;
 
+import io.gossip.discovery.Catalog;
 import io.gossip.discovery.ServiceCatalog;
 import io.gossip.serf.Member;
 import io.gossip.serf.MemberStatus;
 import io.gossip.spring.boot.Members;
+import io.gossip.spring.boot.internal.EmergencyFile;
+import io.gossip.spring.boot.internal.SpareLists;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
 import org.springframework.cloud.client.DefaultServiceInstance;
 import org.springframework.cloud.client.ServiceInstance;
 import org.springframework.cloud.client.discovery.DiscoveryClient;
@@ -29,6 +38,7 @@ class RegistriesTest {
 
     private List<Member> members =
             List.of(Members.alive("a", Map.of("service", "billing", "port", "80", "zone", "new")));
+    private final SpareLists spare = new SpareLists();
     private long now;
     private boolean failsOver;
 
@@ -47,6 +57,32 @@ class RegistriesTest {
         assertThat(uris(with(new Fake(0, "10.0.0.2:80"), new Fake(-1, "10.0.0.3:80"))))
                 .containsExactly("http://10.0.0.3:80");
         assertThat(uris(with(new Fake(-1)))).containsExactly(OURS);
+    }
+
+    @Test
+    void theEmergencyFileReplacesAllRegistriesAndNeedsNoCatalog(@TempDir Path folder) throws IOException {
+        Registries registries = with(new Fake(0, "10.0.0.2:80"), new Fake(-1, "10.0.0.3:80"));
+        Path file = Files.writeString(folder.resolve("file"), """
+                { "services": { "Billing": [ { "host": "b", "port": 81 } ], "shop": [ { "host": "s", "port": 1 } ] } }""");
+
+        new EmergencyFile(file.toString(), spare).read();
+
+        assertThat(registries.services()).containsExactly("billing", "shop", "legacy");
+        members = Collections.singletonList(null);
+        assertThat(uris(registries)).containsExactly("http://b:81");
+    }
+
+    @Test
+    void aKeptListServesUntilTheClusterHasAnInstance() {
+        Registries registries = with();
+        spare.keep(Catalog.of(members));
+
+        members = List.of();
+        assertThat(uris(registries)).containsExactly(OURS);
+        assertThat(registries.services()).containsExactly("billing");
+
+        members = List.of(Members.alive("b", Map.of("service", "billing", "port", "81")));
+        assertThat(uris(registries)).containsExactly("http://10.0.0.1:81");
     }
 
     @Test
@@ -167,7 +203,8 @@ class RegistriesTest {
 
     private Registries with(Executor executor, Fake... others) {
         return new Registries(
-                new CatalogView(new ServiceCatalog(() -> members)),
+                new CatalogView(
+                        new ServiceCatalog(() -> members), spare, () -> CompletableFuture.completedFuture(null)),
                 () -> members,
                 Arrays.stream(others)
                         .map(other -> new OtherRegistry(other, other::getOrder, false, true, executor, () -> now))

@@ -3,7 +3,9 @@ package io.gossip.spring.boot.loadbalancer.internal;
 import io.gossip.GossipNode;
 import io.gossip.spring.boot.GossipProperties;
 import io.gossip.spring.boot.discovery.CatalogView;
+import io.gossip.spring.boot.internal.SpareLists;
 import io.micrometer.core.instrument.binder.MeterBinder;
+import java.util.Map;
 import java.util.concurrent.ThreadLocalRandom;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
@@ -16,11 +18,13 @@ public final class RoutingConfiguration {
 
     @Bean
     BalancedServices gossipBalancedServices(
-            GossipProperties properties, GossipNode node, ObjectProvider<CatalogView> members) {
+            GossipProperties properties, GossipNode node, SpareLists spare, ObjectProvider<CatalogView> members) {
+        FellowInstances fellows = new FellowInstances(node.catalog(), node.serf()::self);
         return new BalancedServices(
                 properties.loadbalancer(),
                 members.getIfAvailable(() -> new CatalogView(node.catalog()))::instances,
-                new FellowInstances(node.catalog(), node.serf()::self),
+                // The catalog is not to be trusted in an emergency.
+                () -> spare.current().replacing().isEmpty() ? fellows.get() : Map.of(),
                 System::nanoTime,
                 () -> ThreadLocalRandom.current().nextDouble());
     }

@@ -1,0 +1,178 @@
+package io.gossip.spring.boot.internal;
+
+import io.gossip.discovery.ServiceInstance;
+import io.gossip.discovery.internal.ProxiedInstance;
+import io.gossip.runtime.Printable;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
+import tools.jackson.core.ObjectReadContext;
+import tools.jackson.core.StreamReadConstraints;
+import tools.jackson.core.TokenStreamLocation;
+import tools.jackson.core.exc.StreamConstraintsException;
+import tools.jackson.core.json.JsonFactory;
+import tools.jackson.core.json.JsonReadFeature;
+
+/**
+ * Reads services in the JSON format that the agent's file, its export and the emergency file share. The input may contain
+ * anything, so its size is limited, and messages do not quote it, because metadata can hold passwords.
+ *
+ * <p>People write this format too. So names of fields ignore case, numbers may have quotes, and comments and trailing commas are
+ * allowed. Needs no {@code jackson-databind}, which applications may lack.
+ */
+public final class ListedServices {
+
+    /** The largest input. */
+    public static final int MAX_BYTES = 8_000_000;
+
+    /** The largest instance. */
+    public static final int MAX_INSTANCE_BYTES = 16_000;
+
+    /** The number of tokens bounds the memory that an input of tiny values takes. */
+    private static final JsonFactory JSON = JsonFactory.builder()
+            .streamReadConstraints(
+                    StreamReadConstraints.builder().maxTokenCount(1_000_000).build())
+            .enable(JsonReadFeature.ALLOW_JAVA_COMMENTS, JsonReadFeature.ALLOW_TRAILING_COMMA)
+            .build();
+
+    private ListedServices() {}
+
+    /**
+     * Parses a JSON object. Its values are maps whose keys ignore case, lists and strings; nulls are left out.
+     *
+     * @throws IOException if it is something else, or exceeds a limit
+     */
+    public static Map<String, Object> parse(byte[] input) throws IOException {
+        if (input.length > MAX_BYTES) {
+            throw new IOException("it has more than " + MAX_BYTES + " bytes");
+        }
+        try (JsonParser json = JSON.createParser(ObjectReadContext.empty(), input)) {
+            Map<String, Object> root = json.nextToken() == null ? null : asMap(value(json, false));
+            if (root == null || json.nextToken() != null) {
+                throw new IOException("it is not one JSON object");
+            }
+            return root;
+        } catch (StreamConstraintsException e) {
+            throw new IOException("it has too many or too large values");
+        } catch (JacksonException e) {
+            TokenStreamLocation at = e.getLocation();
+            throw new IOException("it is not valid JSON"
+                    + (at == null ? "" : " at line " + at.getLineNr() + ", column " + at.getColumnNr()));
+        }
+    }
+
+    /** @param exactKeys true for metadata, whose keys may differ in nothing but case */
+    private static @Nullable Object value(JsonParser json, boolean exactKeys) {
+        if (json.currentToken() == JsonToken.START_OBJECT) {
+            Map<String, Object> fields = exactKeys ? new TreeMap<>() : new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+            for (String name = json.nextName(); name != null; name = json.nextName()) {
+                json.nextToken();
+                Object value = value(json, name.equalsIgnoreCase("metadata"));
+                if (value != null) {
+                    fields.put(name, value);
+                }
+            }
+            return fields;
+        }
+        if (json.currentToken() == JsonToken.START_ARRAY) {
+            List<@Nullable Object> elements = new ArrayList<>();
+            while (json.nextToken() != JsonToken.END_ARRAY) {
+                elements.add(value(json, false));
+            }
+            return elements;
+        }
+        return json.currentToken() == JsonToken.VALUE_NULL ? null : json.getString();
+    }
+
+    /** Returns null unless a parsed value is an object. */
+    @SuppressWarnings("unchecked") // the parser makes no other maps
+    public static @Nullable Map<String, Object> asMap(@Nullable Object value) {
+        return value instanceof Map ? (Map<String, Object>) value : null;
+    }
+
+    /**
+     * Converts the parsed instances of one service. An invalid one does not spoil the others.
+     *
+     * @param metadata gets a changeable copy of an instance's metadata, and returns what callers see
+     * @param leftOut is told why an instance is left out
+     */
+    public static List<ProxiedInstance> instances(
+            String service,
+            List<?> entries,
+            long version,
+            UnaryOperator<Map<String, String>> metadata,
+            Consumer<String> leftOut) {
+        List<ProxiedInstance> instances = new ArrayList<>();
+        Set<String> ids = new HashSet<>();
+        for (Object entry : entries) {
+            try {
+                ProxiedInstance instance = instance(service, asMap(entry), version, metadata);
+                require(instance.bytes() <= MAX_INSTANCE_BYTES, "it has more than " + MAX_INSTANCE_BYTES + " bytes");
+                require(ids.add(instance.id()), "its id is repeated");
+                instances.add(instance);
+            } catch (IllegalArgumentException e) {
+                leftOut.accept("an instance is invalid: " + Printable.of(String.valueOf(e.getMessage())));
+            }
+        }
+        return instances;
+    }
+
+    /** The id stays, so that a key has the same owner for all callers, wherever their list comes from. */
+    private static ProxiedInstance instance(
+            String service,
+            @Nullable Map<String, Object> entry,
+            long version,
+            UnaryOperator<Map<String, String>> adjust) {
+        if (entry == null || !(entry.get("host") instanceof String host && entry.get("port") instanceof String port)) {
+            throw new IllegalArgumentException("it needs the fields host and port");
+        }
+        require(port.strip().matches("\\d{1,5}"), "its port is not a number from 1 to 65535");
+        String secure = text(entry.getOrDefault("secure", "false"), "secure").strip();
+        require(secure.matches("(?i)true|false"), "its field secure is neither true nor false");
+        Map<String, String> metadata = new HashMap<>();
+        Map<String, Object> given = asMap(entry.get("metadata"));
+        if (given != null) {
+            given.forEach((key, value) -> metadata.put(key, text(value, "metadata")));
+        }
+        metadata.remove(ImportedService.STALE);
+        return new ProxiedInstance(
+                service,
+                text(entry.getOrDefault("id", host.strip() + ":" + port.strip()), "id"),
+                host.strip(),
+                "",
+                Integer.parseInt(port.strip()),
+                Boolean.parseBoolean(secure),
+                ProxiedInstance.UP,
+                version,
+                adjust.apply(metadata),
+                Map.of());
+    }
+
+    /** An instance as a catalog lists one that is no member. */
+    public static ServiceInstance forCallers(ProxiedInstance listed) {
+        return new ServiceInstance(
+                listed.id(), listed.service(), listed.host(), listed.port(), listed.secure(), listed.metadata(), "");
+    }
+
+    private static String text(Object value, String field) {
+        require(value instanceof String, "its " + field + " is not text");
+        return (String) value;
+    }
+
+    private static void require(boolean condition, String otherwise) {
+        if (!condition) {
+            throw new IllegalArgumentException(otherwise);
+        }
+    }
+}

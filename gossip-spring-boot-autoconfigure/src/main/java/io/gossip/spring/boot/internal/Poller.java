@@ -1,0 +1,62 @@
+package io.gossip.spring.boot.internal;
+
+import io.gossip.runtime.DaemonThreadFactory;
+import java.time.Duration;
+import java.util.concurrent.locks.LockSupport;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Repeats a task on a thread of its own, whatever the task throws. An executor would not do: its thread needs memory between
+ * the tasks, so an {@link OutOfMemoryError} of the application could end it.
+ */
+public final class Poller {
+
+    private static final Logger log = LoggerFactory.getLogger(Poller.class);
+
+    private static final long PATIENCE_MILLIS = 5_000;
+
+    private final Thread thread;
+    private volatile boolean stopped;
+
+    /** Starts the thread, which pauses first. */
+    public Poller(String name, Duration pause, Runnable task) {
+        long nanos = pause.toNanos();
+        thread = new DaemonThreadFactory(name).newThread(() -> repeat(nanos, task));
+        thread.start();
+    }
+
+    private void repeat(long nanos, Runnable task) {
+        Throwable unreported = null;
+        boolean failing = false;
+        for (LockSupport.parkNanos(nanos); !stopped; LockSupport.parkNanos(nanos)) {
+            try {
+                Thread.interrupted(); // or it would never pause again
+                if (unreported != null) { // in the handler, the log could fail for the same reason
+                    Throwable cause = unreported;
+                    unreported = null;
+                    log.error(
+                            "{} has failed, and tries again",
+                            Thread.currentThread().getName(),
+                            cause);
+                }
+                task.run();
+                failing = false;
+            } catch (Throwable e) {
+                unreported = failing ? null : e;
+                failing = true;
+            }
+        }
+    }
+
+    /** Waits a few seconds for a run that has begun. It does not interrupt, because that closes the task's files. */
+    public void stop() {
+        stopped = true;
+        LockSupport.unpark(thread);
+        try {
+            thread.join(PATIENCE_MILLIS);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+}

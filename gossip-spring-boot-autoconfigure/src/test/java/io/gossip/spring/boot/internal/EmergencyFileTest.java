@@ -1,0 +1,197 @@
+package io.gossip.spring.boot.internal;
+
+import static java.nio.charset.StandardCharsets.UTF_16;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.gossip.discovery.ServiceInstance;
+import io.gossip.spring.boot.LoggedWarnings;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.FileTime;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class EmergencyFileTest {
+
+    private static final String STOPPED = "{'services':{'billing':[{'host':'10.0.0.7','port':8080}]},'node':'stopped'}";
+    private static final ServiceInstance BILLING =
+            new ServiceInstance("10.0.0.7:8080", "billing", "10.0.0.7", 8080, false, Map.of(), "");
+
+    private final SpareLists lists = new SpareLists();
+    private Path path;
+    private EmergencyFile file;
+
+    @BeforeEach
+    void configure(@TempDir Path folder) {
+        path = folder.resolve("emergency.json");
+        file = new EmergencyFile(path.toString(), lists);
+    }
+
+    @Test
+    void appliesWhileItExists() throws IOException {
+        assertThat(file.status()).isNull();
+
+        write(STOPPED);
+        assertThat(listed()).containsExactly(BILLING);
+        assertThat(file.stopsNode()).isTrue();
+        assertThat(file.status()).isEqualTo(path + " is in use: it lists billing (1), and it stops the node");
+
+        Files.delete(path);
+        file.read();
+        assertThat(lists.current().replacing()).isEmpty();
+        assertThat(file.stopsNode()).isFalse();
+        assertThat(file.status()).isNull();
+    }
+
+    @Test
+    void itsListsOutlastItJustIfItHasStoppedTheNode() throws IOException {
+        write(STOPPED.replace("stopped", "running"));
+        write("{}");
+        assertThat(lists.current().kept()).isEmpty();
+
+        write(STOPPED);
+        write("{}");
+        assertThat(lists.current().kept()).isEqualTo(Map.of("billing", List.of(BILLING)));
+    }
+
+    @Test
+    void noPartOfAHalfWrittenFileEverChangesAnything() throws IOException {
+        write(STOPPED);
+        AtomicInteger changes = new AtomicInteger();
+        lists.onChange(changes::incrementAndGet);
+        byte[] next = json("{'services':{'billing':[{'host':'10.0.0.8','port':8080}],'shop':[]}}");
+
+        for (int length = 0; length < next.length; length++) {
+            Files.write(path, Arrays.copyOf(next, length));
+            file.read();
+            assertThat(file.stopsNode()).isTrue();
+            assertThat(file.status()).contains("cannot be read", "Its earlier content stays in use");
+        }
+        assertThat(changes).hasValue(0);
+
+        Files.write(path, next);
+        file.read();
+        assertThat(listed()).extracting(ServiceInstance::host).containsExactly("10.0.0.8");
+        assertThat(file.stopsNode()).isFalse();
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "{'node':'stop'}",
+                "{'node':true}",
+                "{'nodes':'stopped'}",
+                "{'service':{'billing':[{'host':'h','port':1}]}}",
+                "{'services':{},'billing':[{'host':'h','port':1}]}",
+                "{'services':[]}",
+                "{}{'node':'stopped'}",
+                "[]"
+            })
+    void aMistakeIsReportedOnceAndChangesNothing(String mistake) throws IOException {
+        write(STOPPED);
+        Files.write(path, json(mistake));
+
+        assertThat(LoggedWarnings.of(EmergencyFile.class, file::read)).contains(path + " cannot be read");
+        assertThat(LoggedWarnings.of(EmergencyFile.class, file::read)).isEmpty();
+        assertThat(listed()).containsExactly(BILLING);
+        assertThat(file.stopsNode()).isTrue();
+    }
+
+    @Test
+    void aFolderInItsPlaceIsReported() throws IOException {
+        Files.createDirectory(path);
+        file.read();
+
+        assertThat(file.status()).contains("cannot be read", "It has no effect");
+    }
+
+    @Test
+    void neverQuotesAValueThatMayBeAPassword() throws IOException {
+        write("{'services':{'billing':[{'metadata':{'password': hunter2}}]}}");
+
+        assertThat(file.status()).contains("not valid JSON at line 1").doesNotContain("hunter2");
+    }
+
+    @Test
+    void anInvalidInstanceIsNamedAndDoesNotSpoilTheOthers() throws IOException {
+        write("{'services':{'billing':[{'host':'10.0.0.7','port':8080},{'host':'http://b','port':80}],'shop':[]}}");
+
+        assertThat(lists.current().replacing()).isEqualTo(Map.of("billing", List.of(BILLING)));
+        assertThat(file.status()).contains("In billing, an instance is invalid", "http://b");
+    }
+
+    @Test
+    void readsWhatPeopleTypeAndEditorsSave() throws IOException {
+        String typed = """
+                { // since 03:00\r
+                  "Services": { "billing": { "Host": " 10.0.0.7", "port": "8080", "id": null, }, },\r
+                  "node": "Stopped",\r
+                }""";
+
+        for (byte[] saved : List.of(("\uFEFF" + typed).getBytes(UTF_8), typed.getBytes(UTF_16))) {
+            Files.write(path, saved);
+            EmergencyFile.Orders orders = EmergencyFile.peek(path.toString());
+            assertThat(orders.services().get("BILLING")).containsExactly(BILLING);
+            assertThat(orders.stopsNode()).isTrue();
+        }
+    }
+
+    @Test
+    void aCopyOfTheAgentsFileLosesItsSuspicionsAndReports() throws IOException {
+        write("""
+                {'members':[{'name':'b1'}], 'services':{'billing':[{'id':'b1','host':'fd00::1','port':443,'secure':true,
+                'suspected':true,'metadata':{'zone':'a','gRPC_port':9090,'gossip-hinted-only':'true','gossip-unhealthy':'true',
+                'gossip-failing':'true','gossip-warmth':'5','gossip-stale':'true'}}]}}""");
+
+        Map<String, String> metadata = Map.of("zone", "a", "gRPC_port", "9090", "gossip-hinted-only", "true");
+        assertThat(listed())
+                .containsExactly(new ServiceInstance("b1", "billing", "fd00::1", 443, true, metadata, ""))
+                .noneMatch(ServiceInstance::suspected);
+    }
+
+    @Test
+    void readsWhatTheAgentsCommandPrints() throws IOException {
+        write("{'node':'stopped', 'billing':[{'host':'10.0.0.7','port':8080}], 'members':[{'host':'m','port':1}]}");
+
+        assertThat(lists.current().replacing()).containsOnlyKeys("billing", "members");
+        assertThat(file.stopsNode()).isTrue();
+    }
+
+    @Test
+    void noticesAnotherTargetOfALinkWithTheSameSizeAndTime() throws IOException {
+        for (String host : List.of("10.0.0.1", "10.0.0.2")) {
+            Path target = Files.write(path.resolveSibling(host), json(STOPPED.replace("10.0.0.7", host)));
+            Files.setLastModifiedTime(target, FileTime.fromMillis(0));
+            Files.move(
+                    Files.createSymbolicLink(path.resolveSibling("next"), target),
+                    path,
+                    StandardCopyOption.ATOMIC_MOVE);
+            file.read();
+
+            assertThat(listed()).extracting(ServiceInstance::host).containsExactly(host);
+        }
+    }
+
+    private void write(String text) throws IOException {
+        Files.write(path, json(text));
+        file.read();
+    }
+
+    private static byte[] json(String text) {
+        return text.replace('\'', '"').getBytes(UTF_8);
+    }
+
+    private List<ServiceInstance> listed() {
+        return lists.current().replacing().get("billing");
+    }
+}
