@@ -20,6 +20,7 @@ import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.actuate.autoconfigure.endpoint.condition.ConditionalOnAvailableEndpoint;
 import org.springframework.boot.actuate.endpoint.SanitizingFunction;
 import org.springframework.boot.actuate.endpoint.annotation.Endpoint;
+import org.springframework.boot.actuate.endpoint.invoke.OperationInvokerAdvisor;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
@@ -99,6 +100,12 @@ public final class GossipEndpointAutoConfiguration {
             ObjectProvider<ServiceStatus> serviceStatus,
             ObjectProvider<ServiceWeight> serviceWeight) {
         return new GossipOperations(serf, properties, serviceStatus, serviceWeight);
+    }
+
+    @Bean
+    @ConditionalOnBean(GossipOperations.class)
+    OperationInvokerAdvisor gossipOperationFields() {
+        return GossipOperations.refusingIgnoredFields();
     }
 
     /**

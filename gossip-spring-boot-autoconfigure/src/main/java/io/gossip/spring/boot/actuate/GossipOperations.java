@@ -17,15 +17,21 @@ import io.gossip.wire.Bytes;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletionException;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.boot.actuate.endpoint.EndpointId;
+import org.springframework.boot.actuate.endpoint.OperationType;
 import org.springframework.boot.actuate.endpoint.annotation.WriteOperation;
+import org.springframework.boot.actuate.endpoint.invoke.OperationInvokerAdvisor;
 import org.springframework.boot.actuate.endpoint.web.WebEndpointResponse;
 import org.springframework.boot.actuate.endpoint.web.annotation.EndpointWebExtension;
 import org.springframework.boot.convert.ApplicationConversionService;
@@ -41,27 +47,43 @@ import org.springframework.core.convert.ConversionException;
 @EndpointWebExtension(endpoint = GossipEndpoint.class)
 final class GossipOperations {
 
-    /** The operations, in JSON also written as {@code force-leave}. */
+    /** The operations, in JSON also written as {@code force-leave}, with the fields that each of them takes. */
     enum Operation {
         /** This node leaves the cluster for good; the application goes on running. */
-        LEAVE,
+        LEAVE("node"),
         /** A failed member is declared to have left. */
-        FORCE_LEAVE,
+        FORCE_LEAVE("node", "prune"),
         /** This node contacts a configured seed or a known member. */
-        JOIN,
+        JOIN("node"),
         /** Asks all members to confirm that they receive messages, and can answer. */
         REACHABILITY,
         /** Sets the status of the service of this application. */
-        STATUS,
+        STATUS("status", "node"),
         /** Sets the weight of the service of this application. */
-        WEIGHT,
+        WEIGHT("weight", "node"),
         /** Replaces the encryption key of the cluster. */
-        ROTATE_KEYS
+        ROTATE_KEYS("key");
+
+        @SuppressWarnings("ImmutableEnumChecker") // the list is unmodifiable
+        private final List<String> fields;
+
+        Operation(String... fields) {
+            this.fields = List.of(fields);
+        }
+
+        private String text() {
+            return name().toLowerCase(Locale.ROOT).replace('_', '-');
+        }
     }
 
-    private static final String OPERATIONS = Stream.of(Operation.values())
-            .map(operation -> operation.name().toLowerCase(Locale.ROOT).replace('_', '-'))
-            .collect(Collectors.joining(", ", "one of ", ""));
+    private static final String OPERATIONS =
+            Stream.of(Operation.values()).map(Operation::text).collect(Collectors.joining(", ", "one of ", ""));
+
+    /** The actuator mixes the parameters of the URL with the fields, and Spring Security can read these two there. */
+    private static final Set<String> ALWAYS_TAKEN = Set.of("operation", "_csrf", "access_token");
+
+    /** Shorter than any key, which an answer must not repeat. */
+    private static final Pattern NAME_OF_A_FIELD = Pattern.compile("[\\w.-]{1,20}");
 
     private final Serf serf;
     private final GossipPorts ports;
@@ -82,10 +104,54 @@ final class GossipOperations {
     }
 
     /**
+     * Refuses a request with a field that its operation would ignore. The actuator drops unknown fields before it calls
+     * {@link #post}, so this has to be an advisor.
+     */
+    static OperationInvokerAdvisor refusingIgnoredFields() {
+        return (endpoint, type, parameters, invoker) -> {
+            if (type != OperationType.WRITE || !endpoint.equals(EndpointId.of("gossip"))) {
+                return invoker;
+            }
+            return request -> {
+                try {
+                    checkFields(request.getArguments());
+                } catch (IllegalArgumentException ignoredField) {
+                    return refused(ignoredField);
+                }
+                return invoker.invoke(request);
+            };
+        };
+    }
+
+    private static void checkFields(Map<String, Object> fields) {
+        Operation operation = operation(fields.get("operation"));
+        fields.forEach((name, value) -> {
+            if (value != null && !ALWAYS_TAKEN.contains(name) && !operation.fields.contains(name)) {
+                throw new IllegalArgumentException("'%s' would ignore %s; it takes %s"
+                        .formatted(
+                                operation.text(),
+                                NAME_OF_A_FIELD.matcher(name).matches() ? "'" + name + "'" : "a field",
+                                operation.fields.isEmpty()
+                                        ? "no other field"
+                                        : String.join(" and ", operation.fields)));
+            }
+        });
+    }
+
+    private static Operation operation(@Nullable Object name) {
+        Operation known = convert("operation", Objects.toString(name, null), Operation.class, OPERATIONS);
+        if (known == null) {
+            throw new IllegalArgumentException("'operation' must be " + OPERATIONS);
+        }
+        return known;
+    }
+
+    /**
      * Runs an operation and waits for its result.
      *
      * @param operation what to do
-     * @param node for {@code force-leave} the name of a member; for {@code join} the same, or a configured seed
+     * @param node for {@code force-leave} the name of a member; for {@code join} the same, or a configured seed;
+     *     for the operations that change this instance, its own name or nothing
      * @param prune for {@code force-leave}: whether all members forget the member at once
      * @param status for {@code status}: the new status
      * @param key for {@code rotate-keys}: the new key in base64
@@ -102,12 +168,8 @@ final class GossipOperations {
             @Nullable String weight) {
         // The actuator would convert the values too, but its answer does not say what is wrong.
         try {
-            Operation known = convert("operation", operation, Operation.class, OPERATIONS);
-            if (known == null) {
-                throw new IllegalArgumentException("'operation' must be " + OPERATIONS);
-            }
             return run(
-                    known,
+                    operation(operation),
                     node,
                     convert("prune", prune, Boolean.class, "true or false"),
                     status,
@@ -135,6 +197,9 @@ final class GossipOperations {
             @Nullable String key,
             @Nullable Integer weight) {
         try {
+            if (operation != Operation.FORCE_LEAVE && operation != Operation.JOIN) {
+                checkIsThisNode(operation, node);
+            }
             Map<String, Object> result = switch (operation) {
                 case LEAVE -> leave();
                 case FORCE_LEAVE -> forceLeave(required("node", node), Boolean.TRUE.equals(prune));
@@ -150,6 +215,15 @@ final class GossipOperations {
         } catch (CompletionException failed) {
             Throwable cause = failed.getCause();
             return refused(cause == null ? failed : cause);
+        }
+    }
+
+    private void checkIsThisNode(Operation operation, @Nullable String node) {
+        String self = serf.self().name();
+        if (node != null && !node.equals(self)) {
+            throw new IllegalArgumentException(
+                    "'" + operation.text() + "' changes the instance that is called, which is '" + self
+                            + "', but 'node' has another name. Post it to the actuator of that member");
         }
     }
 

@@ -30,6 +30,7 @@ class GossipOperationsIT {
                 "inventory",
                 0,
                 "--gossip.seeds=",
+                "--gossip.node-name=a",
                 "--gossip.encryption.key=" + KEY,
                 "--logging.config=classpath:logback-gossip.xml",
                 "--logging.level.io.gossip=debug",
@@ -81,10 +82,38 @@ class GossipOperationsIT {
                         assertThat(refused.getBody()).contains(error).doesNotContain(NEW_KEY);
                     });
 
-            post(endpoint, MediaType.APPLICATION_JSON, "{\"operation\":\"status\",\"status\":\"out-of-service\"}");
+            refusesWhatItWouldIgnore(endpoint);
+            assertThat(catalog.instances("inventory")).hasSize(1);
+
+            post(client(application, "/gossip?_csrf=token"), MediaType.APPLICATION_JSON, """
+                    {"operation":"status","status":"out-of-service","node":"a","weight":null}""");
             await().until(() -> catalog.instances("inventory").isEmpty());
             assertThat(endpoint.get().retrieve().body(String.class)).contains("\"state\":\"alive\"");
         }
+    }
+
+    private static void refusesWhatItWouldIgnore(RestClient endpoint) {
+        """
+        "leave","node":"b"                   | 'leave' changes the instance that is called, which is 'a'
+        "leave","node":""                    | 'node' has another name
+        "status","status":"DOWN","node":"b"  | 'node' has another name
+        "weight","weight":0,"node":"KEY"     | 'node' has another name
+        "leave","member":"b"                 | 'leave' would ignore 'member'; it takes node
+        "leave","Node":"b"                   | would ignore 'Node'
+        "leave","prune":true                 | would ignore 'prune'
+        "leave","KEY":"b"                    | would ignore a field
+        "status","status":"DOWN","weight":1  | would ignore 'weight'; it takes status and node
+        "weight","weight":0,"status":"UP"    | would ignore 'status'
+        "join","node":"a","prune":true       | would ignore 'prune'
+        "force-leave","node":"b","key":"KEY" | would ignore 'key'
+        "reachability","node":"b"            | would ignore 'node'; it takes no other field
+        "rotate-keys","key":"KEY","node":"a" | would ignore 'node'
+        """.replace("KEY", KEY).lines().map(line -> line.split(" +\\| ", 2)).forEach(row -> {
+            ResponseEntity<String> refused =
+                    post(endpoint, MediaType.APPLICATION_JSON, "{\"operation\":" + row[0] + "}");
+            assertThat(refused.getStatusCode()).as(row[0]).isEqualTo(HttpStatus.BAD_REQUEST);
+            assertThat(refused.getBody()).contains(row[1]).doesNotContain(KEY);
+        });
     }
 
     @Test
