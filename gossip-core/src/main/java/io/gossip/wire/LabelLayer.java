@@ -2,6 +2,8 @@ package io.gossip.wire;
 
 import io.gossip.wire.WireException.Reason;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.stream.Collectors;
 
 /**
  * The outermost layer: the name of the cluster. It prevents clusters whose nodes can reach each other from merging by
@@ -20,11 +22,13 @@ final class LabelLayer {
 
     private final byte[] label;
     private final byte[][] accepted;
+    private final String ownLabels;
     private final boolean takenOffElsewhere;
 
     LabelLayer(FramingConfig config) {
         this.accepted = config.labelBytes();
         this.label = accepted[0];
+        this.ownLabels = config.labels().stream().map(LabelLayer::quoted).collect(Collectors.joining(" and accepts "));
         this.takenOffElsewhere = config.skipInboundLabelCheck();
     }
 
@@ -52,7 +56,7 @@ final class LabelLayer {
         }
         if ((in.get(start) & 0xFF) != TYPE) {
             if (!takenOffElsewhere && !isAccepted(in, start, 0)) {
-                throw new WireException(Reason.LABEL, "no label");
+                throw mismatch("no label", "");
             }
             return 0;
         }
@@ -70,9 +74,23 @@ final class LabelLayer {
             throw new WireException(Reason.LABEL, "a label, although skipInboundLabelCheck is set");
         }
         if (!isAccepted(in, start + HEADER_BYTES, length)) {
-            throw new WireException(Reason.LABEL, "the label of another cluster");
+            throw mismatch(
+                    "the label of another cluster",
+                    StandardCharsets.UTF_8
+                            .decode(in.slice(start + HEADER_BYTES, length))
+                            .toString());
         }
         return HEADER_BYTES + length;
+    }
+
+    /** The sender's label comes last, because the log escapes the message and cuts off its end if it is too long. */
+    private WireException mismatch(String problem, String sent) {
+        return new WireException(
+                Reason.LABEL, problem + ": this node has " + ownLabels + ", the sender has " + quoted(sent));
+    }
+
+    private static String quoted(String label) {
+        return label.isEmpty() ? "none" : "'" + label + "'";
     }
 
     private boolean isAccepted(ByteBuffer in, int start, int length) {

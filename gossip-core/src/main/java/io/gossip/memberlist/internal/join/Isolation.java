@@ -95,6 +95,6 @@ final class Isolation {
     private String advice() {
         return rejected
                 ? "Check that both nodes have the same key and label, or valid certificates from an authority that both trust"
-                : "Check the addresses, and that TCP and UDP are open between the nodes";
+                : "Check the addresses, that the seeds have the same label as this node, and that TCP and UDP are open between the nodes";
     }
 }

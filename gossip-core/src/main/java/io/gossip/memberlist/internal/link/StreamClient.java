@@ -52,7 +52,7 @@ public final class StreamClient {
 
         /** The peer accepted the request and closed the stream without an answer. */
         default void ignored() {
-            failed("closed without an answer");
+            failed("closed without an answer, as by a node that has another label or is overloaded");
         }
     }
 

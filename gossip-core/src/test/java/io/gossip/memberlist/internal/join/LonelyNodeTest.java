@@ -8,11 +8,15 @@ import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
 import io.gossip.memberlist.MemberlistConfig;
 import io.gossip.memberlist.TestCluster;
+import io.gossip.memberlist.TestNode;
+import io.gossip.wire.FramingConfig;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.slf4j.LoggerFactory;
 
 /** A node that finds no others first logs nothing, then one line. It warns only if an operator has to act. */
@@ -70,6 +74,40 @@ class LonelyNodeTest {
     void saysNothingIfItIsItsOnlySeed() {
         start("10.0.0.1").advance(Duration.ofMinutes(10));
         assertThat(lines()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+            blue | green | the label of another cluster: this node has 'blue', the sender has 'green' (LABEL)
+            blue | ""    | no label: this node has 'blue', the sender has none (LABEL)
+            ""   | green | the label of another cluster: this node has none, the sender has 'green' (LABEL)
+            """)
+    void namesTheLabelAsACauseAndTheSeedNamesBothLabels(String ofSeed, String ofNode, String warning) {
+        assertThat(warningOfSeed(ofSeed, ofNode)).contains(warning);
+        assertThat(lines())
+                .satisfiesExactly(
+                        first -> assertThat(first).contains("as by a node that has another label"),
+                        later -> assertThat(later).contains("has another label", "the same label as this node"));
+    }
+
+    @Test
+    void theLabelOfAStrangerStaysOneShortLineAndDoesNotPushOutThatOfTheSeed() {
+        assertThat(warningOfSeed("blue", "\n".repeat(255)))
+                .contains("this node has 'blue', the sender has '\\u000a")
+                .doesNotContain("\n")
+                .hasSizeLessThan(600);
+    }
+
+    private static String warningOfSeed(String ofSeed, String ofNode) {
+        TestCluster cluster = new TestCluster(
+                1,
+                name -> MemberlistConfig.lan(name)
+                        .framing(FramingConfig.plain().withLabel(name.equals("seed") ? ofSeed : ofNode))
+                        .seeds(List.of("10.0.0.1")));
+        TestNode seed = cluster.start("seed", "10.0.0.1");
+        cluster.start("n2", "10.0.0.2");
+        cluster.advance(Duration.ofMinutes(3));
+        return seed.node.warnings().get(0).text();
     }
 
     private static TestCluster start(String... seeds) {

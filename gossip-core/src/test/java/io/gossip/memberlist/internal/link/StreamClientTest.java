@@ -139,7 +139,7 @@ class StreamClientTest {
         b.answersStreams(request -> null);
         ask();
         rig.time.runUntilIdle();
-        assertThat(outcomes).containsExactly("closed without an answer");
+        assertThat(outcomes).singleElement().asString().startsWith("closed without an answer");
         rig.advanceMillis(5000);
         assertThat(outcomes).hasSize(1);
     }

@@ -11,13 +11,14 @@ const WITHOUT_UDP = "Lost packets, or a firewall at either end that drops UDP. "
   + "While that lasts, callers may miss a new instance for a minute or more, and keep avoiding one that has recovered.";
 const OPEN_UDP = "Open the gossip port for UDP in both directions.";
 const MERGED = "Two clusters that did not know each other have merged"; // how the warning of serf/Mergers begins
+const OTHER_LABEL = /^Dropped input from \S+: (no label|the label of another cluster):/; // followed by text that any sender can choose
 const TCP_ALONE = " answers over TCP but not over UDP"; // in the warning of memberlist's Probe, which repeats it every ten minutes
 
 /* Returns {level, title, cause, advice} for each problem, the most important one first. */
 export function findings({ now, self, members, present, history, views, expectedMembers, certificate, avoided, overloadedZones, imports }) {
   const found = [];
   const add = (level, title, cause, advice) => found.push({ level, title, cause, advice });
-  const isMerger = ({ text }) => text.startsWith(MERGED), lacksUdp = ({ text }) => text.includes(TCP_ALONE);
+  const isMerger = ({ text }) => text.startsWith(MERGED), lacksUdp = ({ text }) => text.includes(TCP_ALONE) && !OTHER_LABEL.test(text);
   const warnings = (self.warnings ?? []).filter(warning => !isMerger(warning) && !lacksUdp(warning));
 
   if (self.state && self.state !== "alive") {
@@ -36,10 +37,12 @@ export function findings({ now, self, members, present, history, views, expected
   if (/certificate/.test(self.isolated ?? "")) {
     add("bad", "This node is alone: " + self.isolated, "This node and its seeds do not accept each other's certificates.", COMPARE_CERTIFICATES);
   } else if (self.isolated) {
-    const rejected = /\b(key|label|encrypt)/.test(self.isolated + warnings[0]?.text);
+    /* The advice in the warning that a node is alone names all causes. */
+    const evidence = warnings.find(({ text }) => !text.startsWith("This node is alone"));
+    const rejected = /\b(key|label|encrypt|accepts it)/.test(self.isolated + " " + evidence?.text);
     add("bad", "This node is alone: " + self.isolated, ...rejected
       ? ["This node has a different key or label than its seeds.", "Compare gossip.encryption and gossip.label."]
-      : ["The seeds are wrong, or a firewall drops UDP or TCP.", "Check gossip.seeds, and open the gossip port for UDP and TCP."]);
+      : ["The seeds or the label are wrong, or a firewall drops UDP or TCP.", "Check gossip.seeds and gossip.label, and open the gossip port for UDP and TCP."]);
   }
   if (self.nameConflict) {
     add("bad", "Callers do not find this instance, because another node has its name: " + self.nameConflict,
@@ -75,7 +78,9 @@ export function findings({ now, self, members, present, history, views, expected
   const warning = warnings.find(({ time }) => now - Date.parse(time) < 10 * MINUTE);
   if (warning && !self.isolated) {
     const [problem, ...rest] = warning.text.split(/\. /), isAdvice = sentence => /^(Set|Check|Give|If) /.test(sentence);
-    if (/different key or label/.test(problem)) {
+    if (OTHER_LABEL.test(warning.text)) {
+      add("warn", warning.text, "That node has a wrong label, or belongs to another cluster.", "Compare gossip.label on both, and check its gossip.seeds.");
+    } else if (/different key or label/.test(problem)) {
       add("warn", problem, "Another node has a different key or label than this one.",
         "Compare gossip.encryption and gossip.label on both. The page of the node that cannot join shows its keys, too.");
     } else if (/certificate/.test(problem)) {
