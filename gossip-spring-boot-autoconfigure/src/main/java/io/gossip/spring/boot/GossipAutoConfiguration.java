@@ -9,6 +9,7 @@ import io.gossip.serf.Serf;
 import io.gossip.spring.boot.event.GossipEventPublisher;
 import io.gossip.spring.boot.event.GossipQueryHandler;
 import io.gossip.spring.boot.event.GossipSubscriptions;
+import io.gossip.spring.boot.internal.MisspelledProperties;
 import io.gossip.transport.AddressLookup;
 import io.gossip.transport.TransportFactory;
 import io.gossip.wire.CodecFactory;
@@ -82,6 +83,12 @@ public final class GossipAutoConfiguration {
     NodeSettings gossipNodeSettings(GossipProperties properties, Environment environment) {
         UnknownProperties.check(environment, properties);
         return NodeSettings.of(properties, environment.getProperty("spring.cloud.loadbalancer.zone"));
+    }
+
+    @Bean
+    MisspelledProperties gossipMisspelledProperties(Environment environment) {
+        // A misspelled key has stopped the start already, unless the node is encrypted.
+        return () -> UnknownProperties.find(environment, true);
     }
 
     @Bean

@@ -104,6 +104,7 @@ class ClusterPageIT {
                                 "--gossip.bind-address=127.0.0.1",
                                 "--gossip.bind-port=0",
                                 "--gossip.zone=a",
+                                "--gossip.lable=its-value",
                                 "--gossip.seeds=" + unwell.advertisedAddress())) {
             GossipNode node = application.getBean(GossipNode.class);
             ProxiedInstance client = new ProxiedInstance(
@@ -145,6 +146,8 @@ class ClusterPageIT {
                     .contains("No agent gets a whole list from the cluster &lt;i&gt;south")
                     .contains("The instances of prices in the zone a get 3 times the average")
                     .contains("Set gossip.loadbalancer.zone-overload")
+                    .contains("There is no property 'gossip.lable', so it has no effect")
+                    .doesNotContain("its-value")
                     .contains("<b>legacy</b>", ">old-client<")
                     .doesNotContain("Calls avoid the instance 127.0.0.1:8081");
         }

@@ -7,6 +7,7 @@ import io.gossip.serf.Serf;
 import io.gossip.spring.boot.GossipAutoConfiguration;
 import io.gossip.spring.boot.GossipProperties;
 import io.gossip.spring.boot.internal.AvoidedInstances;
+import io.gossip.spring.boot.internal.MisspelledProperties;
 import io.gossip.spring.boot.internal.OverloadedZones;
 import io.gossip.spring.boot.internal.ServiceWeight;
 import io.gossip.spring.boot.registry.ServiceStatus;
@@ -68,11 +69,16 @@ public final class GossipEndpointAutoConfiguration {
             GossipProperties properties,
             Environment environment,
             ObjectProvider<AvoidedInstances> avoided,
-            ObjectProvider<OverloadedZones> zones) {
+            ObjectProvider<OverloadedZones> zones,
+            ObjectProvider<MisspelledProperties> misspelled) {
         String path = environment.getProperty("management.endpoints.web.path-mapping.gossippage", "gossippage");
         return new GossipPageEndpoint(
                 new PageState(
-                        node, properties.expectedMembers(), orNone(avoided), zones.getIfAvailable(() -> List::of)),
+                        node,
+                        properties.expectedMembers(),
+                        orNone(avoided),
+                        zones.getIfAvailable(() -> List::of),
+                        misspelled.getIfAvailable(() -> List::of).find()),
                 path.substring(path.lastIndexOf('/') + 1));
     }
 

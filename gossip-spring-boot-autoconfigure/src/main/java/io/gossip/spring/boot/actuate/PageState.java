@@ -43,6 +43,7 @@ final class PageState {
     private final @Nullable Integer expectedMembers;
     private final GossipEndpoint cluster;
     private final OverloadedZones zones;
+    private final List<String> misspelled;
     private long askedAtNanos = System.nanoTime() - PAUSE_NANOS;
     private volatile Answers answers = new Answers(List.of(), null);
 
@@ -51,7 +52,13 @@ final class PageState {
      *
      * @param expectedMembers how many members the cluster should have; null if that is unknown
      */
-    PageState(GossipNode node, @Nullable Integer expectedMembers, AvoidedInstances avoided, OverloadedZones zones) {
+    PageState(
+            GossipNode node,
+            @Nullable Integer expectedMembers,
+            AvoidedInstances avoided,
+            OverloadedZones zones,
+            List<String> misspelled) {
+        this.misspelled = misspelled;
         this.node = node;
         this.zones = zones;
         this.serf = node.serf();
@@ -74,7 +81,8 @@ final class PageState {
                         .map(own -> CertificateDescriptor.of(own, node.certificateWarnings()))
                         .orElse(null),
                 zones.overloads(),
-                imports());
+                imports(),
+                misspelled);
     }
 
     private List<ImportDescriptor> imports() {
@@ -147,6 +155,7 @@ final class PageState {
      * @param certificate the certificate of this node; null if it has none
      * @param overloadedZones where calls that stay in their zone give instances more than twice the average
      * @param imports the services of other clusters
+     * @param misspelled a sentence for each property of this application that has no effect
      */
     record StateDescriptor(
             Instant time,
@@ -157,7 +166,8 @@ final class PageState {
             @Nullable Integer expectedMembers,
             @Nullable CertificateDescriptor certificate,
             List<OverloadedZones.Overload> overloadedZones,
-            List<ImportDescriptor> imports)
+            List<ImportDescriptor> imports,
+            List<String> misspelled)
             implements OperationResponseBody {}
 
     /**

@@ -15,7 +15,8 @@ const OTHER_LABEL = /^Dropped input from \S+: (no label|the label of another clu
 const TCP_ALONE = " answers over TCP but not over UDP"; // in the warning of memberlist's Probe, which repeats it every ten minutes
 
 /* Returns {level, title, cause, advice} for each problem, the most important one first. */
-export function findings({ now, self, members, present, history, views, expectedMembers, certificate, avoided, overloadedZones, imports }) {
+export function findings({ now, self, members, present, history, views, expectedMembers, certificate, avoided, overloadedZones, imports,
+  misspelled }) {
   const found = [];
   const add = (level, title, cause, advice) => found.push({ level, title, cause, advice });
   const isMerger = ({ text }) => text.startsWith(MERGED), lacksUdp = ({ text }) => text.includes(TCP_ALONE) && !OTHER_LABEL.test(text);
@@ -134,6 +135,7 @@ export function findings({ now, self, members, present, history, views, expected
     add("warn", sentence(unhealthy, "has", "have") + " a health score above 0, so members may seem to fail and come back",
       "Long pauses, too little CPU or lost packets.", "Look at CPU, garbage collection and network there.");
   }
+  for (const text of misspelled.slice(0, 10)) add("warn", text, null, "Correct or remove it, and restart the application.");
   return found;
 }
 

@@ -38,7 +38,7 @@ async function ask() {
 }
 
 /* Any field may be missing. Adds the instances, zone and host of each member, and how it sees the cluster. */
-function complete({ time, cluster = {}, views = [], roundTrips, news, expectedMembers, certificate, overloadedZones, imports = [] }) {
+function complete({ time, cluster = {}, views = [], roundTrips, news, expectedMembers, certificate, overloadedZones, imports = [], misspelled = [] }) {
   const { self = {}, members = [], services = {}, history = [], avoided = [] } = cluster;
   const viewOf = new Map(views.map(view => [view.member, view])), instancesOf = new Map(members.map(member => [member.name, []]));
   const guests = []; // Eureka clients and imported instances, which are no members
@@ -60,7 +60,7 @@ function complete({ time, cluster = {}, views = [], roundTrips, news, expectedMe
   const others = present.filter(member => member.name !== self.name && member.view).map(member => member.view);
   const agreeing = others.filter(view => view.agrees).length + 1, now = time ? Date.parse(time) : Date.now();
   return { now, self, members, guests, present, history, views: others, agreeing, roundTrips, news, expectedMembers, certificate, avoided,
-    overloadedZones, imports };
+    overloadedZones, imports, misspelled };
 }
 
 function show() {

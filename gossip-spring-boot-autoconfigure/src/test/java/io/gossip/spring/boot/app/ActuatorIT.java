@@ -31,6 +31,7 @@ class ActuatorIT {
                 "inventory",
                 FreePorts.first(),
                 "--gossip.node-name=a",
+                "--gossip.profil=its-value",
                 "--gossip.zone=z1",
                 "--gossip.encryption.key=${cluster.key}",
                 "--cluster.key=" + KEY,
@@ -90,6 +91,9 @@ class ActuatorIT {
         assertThat(get("/gossippage").getHeaders().getContentType()).hasToString("text/html;charset=UTF-8");
         assertThat(get("/gossippage/page.js").getHeaders().getContentType())
                 .hasToString("text/javascript;charset=UTF-8");
+        assertThat(json("/gossippage/state").get("misspelled").toString())
+                .contains("There is no property 'gossip.profil'", "Did you mean gossip.profile?")
+                .doesNotContain("its-value");
         assertThat(json("/gossippage/state").at("/cluster/self/name").stringValue())
                 .isEqualTo("a");
         for (String file : List.of("page.html", "GossipPageEndpoint.class", "unknown")) {
