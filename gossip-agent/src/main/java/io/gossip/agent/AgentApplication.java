@@ -4,6 +4,8 @@ import io.gossip.Gossip;
 import io.gossip.agent.clusters.ClusterLinks;
 import java.util.List;
 import java.util.Set;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.bootstrap.BootstrapRegistryInitializer;
 import org.springframework.boot.context.event.ApplicationEnvironmentPreparedEvent;
@@ -17,6 +19,7 @@ import org.springframework.context.event.GenericApplicationListenerAdapter;
 import org.springframework.core.Ordered;
 import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.Environment;
+import org.springframework.core.io.ResourceLoader;
 import org.springframework.core.io.support.SpringFactoriesLoader;
 
 /**
@@ -50,6 +53,16 @@ final class AgentApplication extends SpringApplication {
         }
         addListeners(new AgentDefaults(), choice);
         setDefaultProperties(GossipAgent.CONFIG_NAME);
+        addInitializers(context -> {
+            Logger log = LoggerFactory.getLogger(SettingsFile.class);
+            SettingsFile.report(context.getEnvironment(), log::info, log::warn);
+        });
+    }
+
+    /** Spring Boot looks for the files of settings with this loader. The setter would also give it to the context. */
+    @Override
+    public ResourceLoader getResourceLoader() {
+        return SettingsFile.inAnyCase();
     }
 
     /** Spring Boot's constructor creates all extensions that this loader finds, and offers no way to leave one out. */

@@ -67,6 +67,7 @@ final class Lookup {
                 err.println("Could not ask the cluster, because " + silence.getMessage());
                 err.println(
                         "Check that gossip.seeds, gossip.label and the key or certificate are those of the cluster.");
+                SettingsFile.report(environment, err::println, alreadyPrinted -> {});
                 return ExitStatus.NO_ANSWER;
             }
         } catch (RuntimeException invalid) {
@@ -82,7 +83,8 @@ final class Lookup {
         environment.getPropertySources().addLast(new DefaultPropertiesPropertySource(GossipAgent.CONFIG_NAME));
         ServiceLinks.setAside(environment);
         ConfigurationPropertySources.attach(environment);
-        ConfigDataEnvironmentPostProcessor.applyTo(environment);
+        ConfigDataEnvironmentPostProcessor.applyTo(environment, SettingsFile.inAnyCase(), null);
+        SettingsFile.report(environment, quiet -> {}, err::println);
         EarlyLookup.checkNames(environment);
         Binder binder = Binder.get(environment);
         // In both cases a look-up asks no seed, and its result would pass for an empty cluster.

@@ -1,11 +1,22 @@
 package io.gossip.agent;
 
+import java.io.File;
 import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.FileSystemException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.diagnostics.AbstractFailureAnalyzer;
 import org.springframework.boot.diagnostics.FailureAnalysis;
@@ -13,8 +24,15 @@ import org.springframework.boot.env.PropertiesPropertySourceLoader;
 import org.springframework.boot.env.PropertySourceLoader;
 import org.springframework.boot.env.YamlPropertySourceLoader;
 import org.springframework.core.annotation.Order;
+import org.springframework.core.env.ConfigurableEnvironment;
+import org.springframework.core.env.EnumerablePropertySource;
+import org.springframework.core.env.MapPropertySource;
 import org.springframework.core.env.PropertySource;
+import org.springframework.core.io.ByteArrayResource;
+import org.springframework.core.io.DefaultResourceLoader;
+import org.springframework.core.io.FileSystemResource;
 import org.springframework.core.io.Resource;
+import org.springframework.core.io.ResourceLoader;
 import org.yaml.snakeyaml.constructor.DuplicateKeyException;
 import org.yaml.snakeyaml.error.MarkedYAMLException;
 
@@ -28,6 +46,22 @@ abstract class SettingsFile implements PropertySourceLoader {
     static final class Properties extends SettingsFile {
         Properties() {
             super(new PropertiesPropertySourceLoader(), "a valid file of properties");
+        }
+
+        /** Spring Boot takes a byte order mark for a part of the first name, and UTF-16 for text full of zeros. */
+        @Override
+        List<PropertySource<?>> read(String name, Resource resource, @Nullable Charset encoding) throws IOException {
+            if (String.valueOf(resource.getFilename()).endsWith(".xml")) {
+                return super.read(name, resource, encoding);
+            }
+            byte[] bytes = resource.getContentAsByteArray();
+            String start = HexFormat.of().formatHex(bytes, 0, Math.min(3, bytes.length));
+            if (start.equals("efbbbf")) {
+                byte[] rest = Arrays.copyOfRange(bytes, 3, bytes.length);
+                return super.read(name, new ByteArrayResource(rest, resource.getDescription()), encoding);
+            }
+            boolean wide = start.startsWith("fffe") || start.startsWith("feff");
+            return super.read(name, resource, wide ? StandardCharsets.UTF_16 : encoding);
         }
     }
 
@@ -54,6 +88,20 @@ abstract class SettingsFile implements PropertySourceLoader {
         }
     }
 
+    /** Has no properties. It stays in the environment as the proof that a file was read, even an empty one. */
+    private static final class Receipt extends MapPropertySource {
+        private final String path;
+        private final boolean hasSettings;
+
+        Receipt(String path, boolean hasSettings) {
+            super("the receipt for " + path, Map.of());
+            this.path = path;
+            this.hasSettings = hasSettings;
+        }
+    }
+
+    private static final Pattern NAME = Pattern.compile(".*\\.(yml|yaml|properties)");
+
     private final PropertySourceLoader loader;
     private final String format;
 
@@ -75,10 +123,65 @@ abstract class SettingsFile implements PropertySourceLoader {
     @Override
     public List<PropertySource<?>> load(String name, Resource resource, @Nullable Charset encoding) {
         try {
-            return loader.load(name, resource, encoding);
+            List<PropertySource<?>> sources = new ArrayList<>(read(name, resource, encoding));
+            sources.add(new Receipt(path(resource), sources.stream().anyMatch(SettingsFile::hasSettings)));
+            return sources;
         } catch (IOException | RuntimeException failure) {
             throw new UnreadableException("The file " + path(resource) + " " + problem(failure) + ".");
         }
+    }
+
+    List<PropertySource<?>> read(String name, Resource resource, @Nullable Charset encoding) throws IOException {
+        return loader.load(name, resource, encoding);
+    }
+
+    /** Every setting has a dot. Other names come from text that is not what it seems, such as {@code a=b} in YAML. */
+    private static boolean hasSettings(PropertySource<?> source) {
+        return source instanceof EnumerablePropertySource<?> names
+                && Stream.of(names.getPropertyNames()).anyMatch(name -> name.contains("."));
+    }
+
+    /** Says which files were read, and warns of those that set nothing. */
+    static void report(ConfigurableEnvironment environment, Consumer<String> info, Consumer<String> warning) {
+        List<Receipt> files = environment.getPropertySources().stream()
+                .filter(Receipt.class::isInstance)
+                .map(Receipt.class::cast)
+                .toList();
+        if (files.isEmpty()) {
+            info.accept("Found no file of settings, such as "
+                    + Path.of("gossip-agent.yml").toAbsolutePath());
+        }
+        for (Receipt file : files) {
+            if (file.hasSettings) {
+                info.accept("Read the settings in " + file.path);
+            } else {
+                warning.accept("The file " + file.path
+                        + " is empty or has no settings, so the agent uses its options, variables and defaults");
+            }
+        }
+    }
+
+    /** Finds a file of settings whose name is in another case, as Windows and macOS do. The exact name comes first. */
+    static ResourceLoader inAnyCase() {
+        return new DefaultResourceLoader() {
+            @Override
+            public Resource getResource(String location) {
+                Resource exact = super.getResource(location);
+                if (!NAME.matcher(location).matches() || !exact.isFile() || exact.exists()) {
+                    return exact;
+                }
+                try {
+                    File file = exact.getFile().getAbsoluteFile();
+                    File[] others =
+                            file.getParentFile().listFiles((folder, name) -> name.equalsIgnoreCase(file.getName()));
+                    return others == null || others.length == 0
+                            ? exact
+                            : new FileSystemResource(Collections.max(List.of(others)));
+                } catch (IOException notInTheFileSystem) {
+                    return exact;
+                }
+            }
+        };
     }
 
     private String problem(Throwable failure) {

@@ -20,6 +20,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -27,6 +28,8 @@ import org.springframework.boot.SpringApplication;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.context.properties.source.ConfigurationPropertySources;
 import org.springframework.boot.context.properties.source.MapConfigurationPropertySource;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.cloud.context.encrypt.EncryptorFactory;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.core.env.ConfigurableEnvironment;
@@ -138,14 +141,21 @@ class AgentApplicationIT {
     }
 
     @Test
-    void filesOfSettingsKeepTheirPrecedence(@TempDir Path folder) throws IOException {
+    @ExtendWith(OutputCaptureExtension.class)
+    void filesOfSettingsKeepTheirPrecedenceAndAreNamedInTheLog(@TempDir Path folder, CapturedOutput log)
+            throws IOException {
+        Files.writeString(folder.resolve("gossip-agent.yaml"), "");
         Files.writeString(folder.resolve("gossip-agent.properties"), "gossip.tags.a=properties");
-        Files.writeString(folder.resolve("gossip-agent.yml"), "gossip.tags: {a: yml, b: yml}");
+        Files.writeString(folder.resolve("gossip-agent.YML"), "gossip.tags: {a: yml, b: yml}");
 
         try (ConfigurableApplicationContext agent =
                 start("SERVER_PORT=-1", "--gossip.seeds=", "--spring.config.location=" + folder + "/")) {
             assertThat(agent.getBean(GossipProperties.class).tags()).isEqualTo(Map.of("a", "properties", "b", "yml"));
         }
+        assertThat(log)
+                .contains("Read the settings in " + folder.resolve("gossip-agent.properties"))
+                .containsIgnoringCase("Read the settings in " + folder.resolve("gossip-agent.YML"))
+                .contains("The file " + folder.resolve("gossip-agent.yaml") + " is empty");
     }
 
     @Test
