@@ -12,6 +12,7 @@ import io.gossip.spring.boot.event.GossipSubscriptions;
 import io.gossip.spring.boot.internal.EmergencyFile;
 import io.gossip.spring.boot.internal.NodeKeeper;
 import io.gossip.spring.boot.internal.SpareLists;
+import io.gossip.spring.boot.internal.MisspelledProperties;
 import io.gossip.transport.AddressLookup;
 import io.gossip.transport.TransportFactory;
 import io.gossip.wire.CodecFactory;
@@ -85,6 +86,12 @@ public final class GossipAutoConfiguration {
     NodeSettings gossipNodeSettings(GossipProperties properties, Environment environment) {
         UnknownProperties.check(environment, properties);
         return NodeSettings.of(properties, environment.getProperty("spring.cloud.loadbalancer.zone"));
+    }
+
+    @Bean
+    MisspelledProperties gossipMisspelledProperties(Environment environment) {
+        // A misspelled key has stopped the start already, unless the node is encrypted.
+        return () -> UnknownProperties.find(environment, true);
     }
 
     @Bean

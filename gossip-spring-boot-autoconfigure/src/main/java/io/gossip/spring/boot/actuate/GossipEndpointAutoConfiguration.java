@@ -8,6 +8,7 @@ import io.gossip.spring.boot.GossipAutoConfiguration;
 import io.gossip.spring.boot.GossipProperties;
 import io.gossip.spring.boot.internal.AvoidedInstances;
 import io.gossip.spring.boot.internal.EmergencyFile;
+import io.gossip.spring.boot.internal.MisspelledProperties;
 import io.gossip.spring.boot.internal.OverloadedZones;
 import io.gossip.spring.boot.internal.ServiceWeight;
 import io.gossip.spring.boot.registry.ServiceStatus;
@@ -21,6 +22,7 @@ import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.actuate.autoconfigure.endpoint.condition.ConditionalOnAvailableEndpoint;
 import org.springframework.boot.actuate.endpoint.SanitizingFunction;
 import org.springframework.boot.actuate.endpoint.annotation.Endpoint;
+import org.springframework.boot.actuate.endpoint.invoke.OperationInvokerAdvisor;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
@@ -69,7 +71,8 @@ public final class GossipEndpointAutoConfiguration {
             Environment environment,
             ObjectProvider<AvoidedInstances> avoided,
             ObjectProvider<OverloadedZones> zones,
-            EmergencyFile emergency) {
+            EmergencyFile emergency,
+            ObjectProvider<MisspelledProperties> misspelled) {
         String path = environment.getProperty("management.endpoints.web.path-mapping.gossippage", "gossippage");
         return new GossipPageEndpoint(
                 new PageState(
@@ -77,7 +80,8 @@ public final class GossipEndpointAutoConfiguration {
                         properties.expectedMembers(),
                         orNone(avoided),
                         zones.getIfAvailable(() -> List::of),
-                        emergency),
+                        emergency,
+                        misspelled.getIfAvailable(() -> List::of).find()),
                 path.substring(path.lastIndexOf('/') + 1));
     }
 
@@ -105,6 +109,12 @@ public final class GossipEndpointAutoConfiguration {
             ObjectProvider<ServiceStatus> serviceStatus,
             ObjectProvider<ServiceWeight> serviceWeight) {
         return new GossipOperations(serf, properties, serviceStatus, serviceWeight);
+    }
+
+    @Bean
+    @ConditionalOnBean(GossipOperations.class)
+    OperationInvokerAdvisor gossipOperationFields() {
+        return GossipOperations.refusingIgnoredFields();
     }
 
     /**

@@ -45,6 +45,7 @@ final class PageState {
     private final GossipEndpoint cluster;
     private final OverloadedZones zones;
     private final EmergencyFile emergency;
+    private final List<String> misspelled;
     private long askedAtNanos = System.nanoTime() - PAUSE_NANOS;
     private volatile Answers answers = new Answers(List.of(), null);
 
@@ -58,8 +59,10 @@ final class PageState {
             @Nullable Integer expectedMembers,
             AvoidedInstances avoided,
             OverloadedZones zones,
-            EmergencyFile emergency) {
-        this.emergency = emergency;
+EmergencyFile emergency,
+            List<String> misspelled) {
+        this.misspelled = misspelled;
+this.emergency = emergency;
         this.node = node;
         this.zones = zones;
         this.serf = node.serf();
@@ -83,7 +86,8 @@ final class PageState {
                         .orElse(null),
                 zones.overloads(),
                 imports(),
-                emergency.status());
+                emergency.status(),
+                misspelled);
     }
 
     private List<ImportDescriptor> imports() {
@@ -157,6 +161,7 @@ final class PageState {
      * @param overloadedZones where calls that stay in their zone give instances more than twice the average
      * @param imports the services of other clusters
      * @param emergencyFile what that file does; null while it does not exist
+     * @param misspelled a sentence for each property of this application that has no effect
      */
     record StateDescriptor(
             Instant time,
@@ -168,7 +173,8 @@ final class PageState {
             @Nullable CertificateDescriptor certificate,
             List<OverloadedZones.Overload> overloadedZones,
             List<ImportDescriptor> imports,
-            @Nullable String emergencyFile)
+            @Nullable String emergencyFile,
+            List<String> misspelled)
             implements OperationResponseBody {}
 
     /**
