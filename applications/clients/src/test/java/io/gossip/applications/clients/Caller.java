@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.gossip.GossipNode;
-import io.gossip.spring.boot.internal.EmergencyFile;
 import io.gossip.serf.Serf;
+import io.gossip.spring.boot.internal.EmergencyFile;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -29,7 +29,10 @@ final class Caller implements AutoCloseable {
 
     Caller(boolean reactive, Retry retry, String seed, String... further) {
         context = new SpringApplicationBuilder(
-                        reactive ? ReactiveCaller.class : ServletCaller.class, ChosenPorts.class, OwnAnswers.class, NodeLoop.class)
+                        reactive ? ReactiveCaller.class : ServletCaller.class,
+                        ChosenPorts.class,
+                        OwnAnswers.class,
+                        NodeLoop.class)
                 .web(reactive ? WebApplicationType.REACTIVE : WebApplicationType.SERVLET)
                 .profiles(retry == Retry.SPRING_RETRY ? "retry" : "no-retry")
                 .run(Stream.concat(

@@ -70,7 +70,8 @@ class EmergencyIT {
 
         // In one step, and before the service is back in the cluster.
         Files.delete(file());
-        soon(() -> callers.stream().allMatch(calls -> calls.node().serf().members().size() > 2));
+        soon(() ->
+                callers.stream().allMatch(calls -> calls.node().serf().members().size() > 2));
         awaitAnswersOf("spare");
         member.offer(usual);
         awaitAnswersOf("usual");
@@ -81,7 +82,8 @@ class EmergencyIT {
             calls.caller.loop().execute(() -> {
                 throw new OutOfMemoryError("on purpose");
             });
-            soon(() -> calls.node().isConnected() && !calls.node().serf().self().name().equals(before));
+            soon(() -> calls.node().isConnected()
+                    && !calls.node().serf().self().name().equals(before));
         }
         awaitAnswersOf("usual");
 
@@ -100,7 +102,8 @@ class EmergencyIT {
     /** All callers read the first half before the rest is there. */
     private void writeSlowly(String text) throws IOException {
         Files.writeString(file(), text.substring(0, text.length() / 2));
-        soon(() -> callers.stream().allMatch(calls -> calls.caller.emergencyStatus().contains("cannot be read")));
+        soon(() -> callers.stream()
+                .allMatch(calls -> calls.caller.emergencyStatus().contains("cannot be read")));
         Files.writeString(file(), text);
     }
 

@@ -186,8 +186,7 @@ class ConfigServerLookupIT {
         Path file = configuration.resolve("emergency.json");
         ConfigurableApplicationContext server = startServer("gossip.enabled=false");
         Files.writeString(file, """
-                { "services": { "configserver": [ { "host": "127.0.0.1", "port": %d } ] }, "node": "stopped" }"""
-                .formatted(port(server)));
+                { "services": { "configserver": [ { "host": "127.0.0.1", "port": %d } ] }, "node": "stopped" }""".formatted(port(server)));
 
         assertThat(greeting(startShop("gossip.emergency-file=" + file))).isEqualTo("hello");
     }

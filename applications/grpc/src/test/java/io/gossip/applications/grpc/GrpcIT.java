@@ -4,11 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.awaitility.Awaitility.await;
 
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import org.junit.jupiter.api.io.TempDir;
-import org.awaitility.core.ConditionFactory;
 import io.gossip.Gossip;
 import io.gossip.GossipNode;
 import io.grpc.Attributes;
@@ -20,6 +15,9 @@ import io.grpc.InsecureServerCredentials;
 import io.grpc.ManagedChannel;
 import io.grpc.ManagedChannelBuilder;
 import io.grpc.StatusRuntimeException;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,9 +26,11 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.WebApplicationType;
@@ -64,7 +64,11 @@ class GrpcIT {
     void startClient() {
         shop = new SpringApplicationBuilder(ShopApplication.class, LostConnections.class)
                 .web(WebApplicationType.NONE)
-                .run("--gossip.bind-port=0", "--gossip.seeds=", "--spring.application.name=shop", "--gossip.emergency-file=" + folder.resolve("emergency.json"));
+                .run(
+                        "--gossip.bind-port=0",
+                        "--gossip.seeds=",
+                        "--spring.application.name=shop",
+                        "--gossip.emergency-file=" + folder.resolve("emergency.json"));
         billing = shop.getBean(Channel.class);
         connections = shop.getBean(LostConnections.class);
     }
@@ -119,7 +123,12 @@ class GrpcIT {
 
         Files.delete(file);
         calling.until(() -> answering().equals(Set.of("spare")) && node.isConnected());
-        node.serf().join(List.of(spare.context.getBean(GossipNode.class).advertisedAddress().toString())).join();
+        node.serf()
+                .join(List.of(spare.context
+                        .getBean(GossipNode.class)
+                        .advertisedAddress()
+                        .toString()))
+                .join();
         calling.until(() -> answering().equals(Set.of("spare", "usual")));
     }
 

@@ -59,10 +59,10 @@ final class PageState {
             @Nullable Integer expectedMembers,
             AvoidedInstances avoided,
             OverloadedZones zones,
-EmergencyFile emergency,
+            EmergencyFile emergency,
             List<String> misspelled) {
         this.misspelled = misspelled;
-this.emergency = emergency;
+        this.emergency = emergency;
         this.node = node;
         this.zones = zones;
         this.serf = node.serf();
