@@ -41,11 +41,16 @@ class EmergencyIT {
     private final Member member = new Member("member");
 
     private final List<Calls> callers = new CopyOnWriteArrayList<>();
+
+    /** Closed at the end, because each one shuts down the threads of Reactor Netty, which all in a JVM share. */
+    private final List<Caller> started = new CopyOnWriteArrayList<>();
+
     private final Set<String> outcomes = ConcurrentHashMap.newKeySet();
 
     @AfterEach
     void closeCallers() {
-        callers.forEach(Calls::close);
+        callers.forEach(Calls::stop);
+        started.forEach(Caller::close);
     }
 
     @Test
@@ -64,7 +69,7 @@ class EmergencyIT {
         hanging.complete(null);
         awaitAnswersOf("spare");
 
-        servlet.close();
+        servlet.stop();
         assertThat(new Calls(false).node().isConnected()).isFalse();
         awaitAnswersOf("spare");
 
@@ -122,7 +127,7 @@ class EmergencyIT {
     }
 
     /** An application that calls through each of its clients in turn. */
-    private final class Calls implements AutoCloseable {
+    private final class Calls {
 
         private final Caller caller;
         private final AtomicInteger rounds = new AtomicInteger();
@@ -152,18 +157,17 @@ class EmergencyIT {
             });
             thread.start();
             callers.add(this);
+            started.add(caller);
         }
 
         GossipNode node() {
             return caller.node();
         }
 
-        @Override
-        public void close() {
+        void stop() {
             closed = true;
-            soon(() -> !thread.isAlive());
+            await().atMost(Duration.ofSeconds(90)).until(() -> !thread.isAlive());
             callers.remove(this);
-            caller.close();
         }
     }
 }
