@@ -1,0 +1,141 @@
+package io.gossip.benchmarks.longrun;
+
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.DoubleStream;
+
+/** A panel for each quantity, with a line for each process. All axes begin at zero. */
+final class Chart {
+
+    private static final int WIDTH = 640;
+    private static final int LEFT = 52;
+    private static final int RIGHT = 620;
+    private static final int PLOT = 84;
+    private static final int PANEL = PLOT + 44;
+    private static final int LEGEND = 78;
+
+    private final StringBuilder body = new StringBuilder();
+    private final Map<String, List<Sample>> samples;
+    private final long start;
+    private final double minutes;
+
+    private Chart(Map<String, List<Sample>> samples, List<Event> events) {
+        this.samples = samples;
+        this.start = events.get(0).began();
+        this.minutes = (events.get(events.size() - 1).ended() - start) / 60_000.0;
+    }
+
+    static String draw(Map<String, List<Sample>> samples, List<Event> events) {
+        Chart chart = new Chart(samples, events);
+        chart.legend();
+        int bottom = LEGEND;
+        for (Quantity quantity : Quantity.values()) {
+            bottom += PANEL;
+            chart.panel(quantity, bottom);
+        }
+        chart.timeAxis(bottom + 20);
+        return chart.svg(bottom + 56, events.stream().mapToInt(Event::replaced).sum());
+    }
+
+    private void legend() {
+        int line = 0;
+        for (String process : samples.keySet()) {
+            int x = 14 + 150 * line;
+            add("<path class=\"line line%d\" d=\"M%d %dh32\"/>", line++, x, LEGEND - 5);
+            text(x + 40, LEGEND, "plain", process);
+        }
+    }
+
+    private void panel(Quantity quantity, int bottom) {
+        double step = roundUp(samples.values().stream()
+                        .flatMap(List::stream)
+                        .mapToDouble(quantity::of)
+                        .max()
+                        .orElseThrow()
+                / 2);
+        text(14, bottom - PLOT - 14, "strong", quantity.label);
+        for (int i = 0; i <= 2; i++) {
+            int y = bottom - i * PLOT / 2;
+            add("<path class=\"grid\" d=\"M%d %dH%d\"/>", LEFT, y, RIGHT);
+            text(LEFT - 6, y + 4, "weak small end", Math.round(i * step));
+        }
+        int line = 0;
+        for (List<Sample> ofProcess : samples.values()) {
+            String points = ofProcess.stream()
+                    .map(sample -> String.format(
+                            Locale.ROOT,
+                            "%.1f,%.1f",
+                            x((sample.time() - start) / 60_000.0),
+                            bottom - quantity.of(sample) / step * PLOT / 2))
+                    .collect(Collectors.joining(" "));
+            add("<polyline class=\"line line%d\" points=\"%s\"/>", line++, points);
+        }
+    }
+
+    private void timeAxis(int y) {
+        long step = Math.round(roundUp(Math.floor(minutes) / 6));
+        for (long minute = 0; minute <= minutes; minute += step) {
+            text(x(minute), y, "weak small middle", minute);
+        }
+        text((LEFT + RIGHT) / 2.0, y + 20, "weak small middle", "minutes");
+    }
+
+    private double x(double minute) {
+        return LEFT + (RIGHT - LEFT) * minute / minutes;
+    }
+
+    /** To a whole number that suits an axis. */
+    private static double roundUp(double value) {
+        double power = Math.pow(10, Math.floor(Math.log10(Math.max(1, value))));
+        return DoubleStream.of(1, 1.5, 2, 3, 4, 5, 6, 8, 10)
+                .map(factor -> Math.ceil(factor * power))
+                .filter(round -> round >= value)
+                .findFirst()
+                .orElseThrow();
+    }
+
+    private void text(double x, int y, String style, Object text) {
+        add("<text class=\"%s\" x=\"%.0f\" y=\"%d\">%s</text>", style, x, y, text);
+    }
+
+    private void add(String format, Object... values) {
+        body.append(String.format(Locale.ROOT, format, values)).append('\n');
+    }
+
+    private String svg(int height, int replaced) {
+        return String.format(Locale.ROOT, """
+                <svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 %1$d %2$d" width="%1$d" role="img" aria-labelledby="title">
+                <title id="title">Heap, threads, file descriptors and meters of processes that are never restarted</title>
+                <style>
+                text { font: 15px system-ui, -apple-system, "Segoe UI", Roboto, sans-serif; fill: #1f2328 }
+                .page { fill: #ffffff; stroke: #d1d9e0 }
+                .grid { stroke: #d1d9e0 }
+                .line { fill: none; stroke-width: 2; stroke-linejoin: round }
+                .line0 { stroke: #0969da }
+                .line1 { stroke: #bc4c00; stroke-dasharray: 7 3 }
+                .line2 { stroke: #1a7f37; stroke-dasharray: 2 2 }
+                .strong { font-weight: 600 }
+                .weak { fill: #59636e }
+                .large { font-size: 19px }
+                .small { font-size: 13px }
+                .middle { text-anchor: middle }
+                .end { text-anchor: end }
+                @media (prefers-color-scheme: dark) {
+                text { fill: #f0f6fc }
+                .page { fill: #0d1117; stroke: #3d444d }
+                .grid { stroke: #3d444d }
+                .line0 { stroke: #4493f8 }
+                .line1 { stroke: #f0883e }
+                .line2 { stroke: #3fb950 }
+                .weak { fill: #9198a1 }
+                }
+                </style>
+                <rect class="page" x="0.5" y="0.5" width="%3$d" height="%4$d" rx="8"/>
+                <text class="strong large" x="14" y="28">Two callers and an agent that keep running</text>
+                <text class="weak" x="14" y="50">%5$,d instances are replaced around them in %6$.0f minutes</text>
+                %7$s</svg>
+                """, WIDTH, height, WIDTH - 1, height - 1, replaced, minutes, body);
+    }
+}

@@ -1,0 +1,111 @@
+package io.gossip.benchmarks.longrun;
+
+import java.io.File;
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+
+/** A JVM of the experiment, with an address of its own and a web server. */
+record Child(String name, String address, Process process) {
+
+    static final int PORT = 8080;
+
+    private static final Duration PATIENCE = Duration.ofMinutes(2);
+    private static final HttpClient HTTP =
+            HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+
+    /** Returns when it is ready. */
+    static Child start(String name, String address, List<String> arguments) throws IOException, InterruptedException {
+        // The last two leave neither dead objects nor soft references in the heap after a full collection.
+        List<String> command = new ArrayList<>(List.of(
+                tool("java"),
+                "-Xmx256m",
+                "-XX:+UseSerialGC",
+                "-XX:TieredStopAtLevel=1",
+                "-XX:MarkSweepDeadRatio=0",
+                "-XX:SoftRefLRUPolicyMSPerMB=0"));
+        command.addAll(arguments);
+        Process process = new ProcessBuilder(command)
+                .redirectErrorStream(true)
+                .redirectOutput(new File("logs", name + ".log"))
+                .start();
+        Child child = new Child(name, address, process);
+        child.awaitReadiness();
+        return child;
+    }
+
+    static String tool(String name) {
+        return Path.of(System.getProperty("java.home"), "bin", name).toString();
+    }
+
+    private void awaitReadiness() throws InterruptedException, IOException {
+        long end = System.nanoTime() + PATIENCE.toNanos();
+        while (true) {
+            try {
+                get(PORT, "/actuator/health/readiness");
+                return;
+            } catch (IOException e) {
+                if (process.waitFor(200, TimeUnit.MILLISECONDS) || System.nanoTime() - end > 0) {
+                    throw new IOException(name + " has not become ready; see its log", e);
+                }
+            }
+        }
+    }
+
+    /** Shuts it down in an orderly way. */
+    void stop() throws IOException, InterruptedException {
+        process.destroy();
+        if (!process.waitFor(PATIENCE.toSeconds(), TimeUnit.SECONDS)) {
+            throw new IOException(name + " does not end; see its log");
+        }
+    }
+
+    void kill() throws InterruptedException {
+        process.destroyForcibly().waitFor();
+    }
+
+    void freeze(int seconds) throws IOException, InterruptedException {
+        signal("STOP");
+        TimeUnit.SECONDS.sleep(seconds);
+        signal("CONT");
+    }
+
+    private void signal(String signal) throws IOException, InterruptedException {
+        if (new ProcessBuilder("sh", "-c", "kill -" + signal + " " + process.pid())
+                        .start()
+                        .waitFor()
+                != 0) {
+            throw new IOException(name + " has ended; see its log");
+        }
+    }
+
+    String get(int port, String path) throws IOException, InterruptedException {
+        return send(request(port, path));
+    }
+
+    String post(String path, String json) throws IOException, InterruptedException {
+        return send(request(PORT, path)
+                .header("Content-Type", "application/json")
+                .POST(HttpRequest.BodyPublishers.ofString(json)));
+    }
+
+    private HttpRequest.Builder request(int port, String path) {
+        return HttpRequest.newBuilder(URI.create("http://" + address + ":" + port + path))
+                .timeout(PATIENCE);
+    }
+
+    private String send(HttpRequest.Builder request) throws IOException, InterruptedException {
+        HttpResponse<String> response = HTTP.send(request.build(), HttpResponse.BodyHandlers.ofString());
+        if (response.statusCode() != 200) {
+            throw new IOException(name + " answers " + response + ": " + response.body());
+        }
+        return response.body();
+    }
+}

@@ -1,0 +1,176 @@
+package io.gossip.benchmarks.longrun;
+
+import java.io.IOException;
+import java.security.SecureRandom;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/** The processes of the experiment, and their settings. No name and no address of an instance is used twice. */
+final class Cluster {
+
+    static final List<String> SERVICES = List.of("billing", "stock");
+    static final int REPLICAS = 3;
+    static final int EUREKA_PORT = 8761;
+
+    /** Has the default settings, and calls with the JDK's HTTP client. */
+    static final String BLOCKING_CALLER = "rest-client";
+    /** Routes by key and by zone, and calls with Reactor Netty. */
+    static final String REACTIVE_CALLER = "web-client";
+
+    static final String AGENT = "agent";
+
+    private static final List<String> SEEDS = List.of("127.0.1.1", "127.0.1.2");
+    private static final String ARCHIVE = "-XX:SharedArchiveFile=classes.jsa";
+
+    private final Map<String, List<Child>> instances = new HashMap<>();
+    private final List<Child> permanent = new ArrayList<>();
+    private Child secondAgent;
+    private String key = newKey();
+    private int started;
+
+    /** Returns when the callers have begun to call. */
+    void start() throws IOException, InterruptedException {
+        Child agent = startAgent(AGENT, SEEDS.get(0));
+        secondAgent = startSecondAgent();
+        // An archive of classes halves the processor time in which an instance starts.
+        startInstance(SERVICES.get(0), "-XX:ArchiveClassesAtExit=classes.jsa").stop();
+        for (String service : SERVICES) {
+            instances.put(service, new ArrayList<>());
+            for (int i = 0; i < REPLICAS; i++) {
+                add(service);
+            }
+        }
+        permanent.add(startCaller(BLOCKING_CALLER, "127.0.2.1", List.of()));
+        List<String> routing =
+                new ArrayList<>(List.of("--gossip.zone=zone-0", "--gossip.loadbalancer.zone-overload=1.25"));
+        routing.add("--gossip.loadbalancer.key-headers." + SERVICES.get(0) + "=" + Caller.KEY);
+        permanent.add(startCaller(REACTIVE_CALLER, "127.0.2.2", routing));
+        permanent.add(agent);
+    }
+
+    /** The processes that are never restarted. */
+    List<Child> permanent() {
+        return List.copyOf(permanent);
+    }
+
+    Child instance(String service, int index) {
+        return instances.get(service).get(index);
+    }
+
+    Child add(String service) throws IOException, InterruptedException {
+        Child instance = startInstance(service, ARCHIVE);
+        instances.get(service).add(instance);
+        return instance;
+    }
+
+    /** Returns the instance, which still runs. The oldest has the index 0. */
+    Child remove(String service, int index) {
+        return instances.get(service).remove(index);
+    }
+
+    void replaceSecondAgent(boolean kill) throws IOException, InterruptedException {
+        if (kill) {
+            secondAgent.kill();
+        } else {
+            secondAgent.stop();
+        }
+        secondAgent = startSecondAgent();
+    }
+
+    /** Follows the manual, which says to repeat the operation until it succeeds. Returns the number of attempts. */
+    int changeKey() throws IOException, InterruptedException {
+        key = newKey();
+        for (int attempt = 1; ; attempt++) {
+            String answer = permanent
+                    .get(0)
+                    .post("/actuator/gossip", "{\"operation\":\"rotate-keys\",\"key\":\"" + key + "\"}");
+            if (answer.contains("\"succeeded\":true")) {
+                return attempt;
+            }
+            System.err.println("The key has not changed everywhere: " + answer);
+            if (attempt == 10) {
+                throw new IOException("The key cannot be changed");
+            }
+            Thread.sleep(2000);
+        }
+    }
+
+    private Child startSecondAgent() throws IOException, InterruptedException {
+        return startAgent(AGENT + "-" + ++started, SEEDS.get(1));
+    }
+
+    private Child startAgent(String name, String address) throws IOException, InterruptedException {
+        return launch(
+                name,
+                address,
+                List.of(
+                        "-jar",
+                        "agent/gossip-agent.jar",
+                        "--gossip.agent.file=" + name + ".json",
+                        "--gossip.agent.eureka.enabled=true",
+                        "--gossip.agent.eureka.password-required=false",
+                        "--gossip.agent.eureka.warm-up=0s",
+                        "--gossip.agent.eureka.address=" + address));
+    }
+
+    private Child startInstance(String service, String archive) throws IOException, InterruptedException {
+        int number = ++started;
+        String address = "127.%d.%d.%d".formatted(1 + number / 62_500, number / 250 % 250, 1 + number % 250);
+        List<String> arguments = application(archive, "Instance", service);
+        arguments.add("--spring.grpc.server.address=" + address);
+        arguments.add("--gossip.zone=zone-" + number % 2);
+        // The second service has more metadata than fits into tags, so that members fetch it.
+        arguments.add("--gossip.registration.metadata.build="
+                + ("#" + number).repeat(service.equals(SERVICES.get(0)) ? 1 : 400));
+        return launch(service + "-" + number, address, arguments);
+    }
+
+    private Child startCaller(String name, String address, List<String> settings)
+            throws IOException, InterruptedException {
+        List<String> arguments = application(ARCHIVE, "Caller", name);
+        arguments.addAll(List.of(
+                "--spring.grpc.server.enabled=false",
+                "--spring.http.clients.imperative.factory=jdk",
+                "--spring.http.clients.connect-timeout=" + Call.TIMEOUT,
+                "--spring.http.clients.read-timeout=" + Call.TIMEOUT,
+                "--management.endpoints.web.exposure.include=health,prometheus,gossip",
+                "--management.endpoint.gossip.access=unrestricted"));
+        SERVICES.forEach(
+                service -> arguments.add("--spring.grpc.client.channel.%s.target=gossip:///%1$s".formatted(service)));
+        arguments.addAll(settings);
+        return launch(name, address, arguments);
+    }
+
+    private static List<String> application(String archive, String main, String service) {
+        return new ArrayList<>(List.of(
+                archive,
+                "-Xlog:cds=off",
+                "-Xlog:cds+dynamic=off",
+                "-cp",
+                "lib/*",
+                Cluster.class.getPackageName() + "." + main,
+                "--spring.application.name=" + service,
+                "--spring.mvc.servlet.load-on-startup=1"));
+    }
+
+    private Child launch(String name, String address, List<String> program) throws IOException, InterruptedException {
+        List<String> arguments = new ArrayList<>(program);
+        arguments.addAll(List.of(
+                "--server.address=" + address,
+                "--server.port=" + Child.PORT,
+                "--gossip.node-name=" + name,
+                "--gossip.bind-address=" + address,
+                "--gossip.seeds=" + String.join(",", SEEDS),
+                "--gossip.encryption.key=" + key));
+        return Child.start(name, address, arguments);
+    }
+
+    private static String newKey() {
+        byte[] bytes = new byte[32];
+        new SecureRandom().nextBytes(bytes);
+        return Base64.getEncoder().encodeToString(bytes);
+    }
+}
