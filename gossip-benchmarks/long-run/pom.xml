@@ -39,27 +39,33 @@
         <dependency>
             <groupId>org.springframework.cloud</groupId>
             <artifactId>spring-cloud-starter-loadbalancer</artifactId>
+            <scope>provided</scope>
         </dependency>
         <dependency>
             <groupId>org.springframework.boot</groupId>
             <artifactId>spring-boot-starter-restclient</artifactId>
+            <scope>provided</scope>
         </dependency>
         <dependency>
             <groupId>org.springframework.boot</groupId>
             <artifactId>spring-boot-starter-webclient</artifactId>
+            <scope>provided</scope>
         </dependency>
         <dependency>
             <groupId>org.springframework.boot</groupId>
             <artifactId>spring-boot-starter-grpc-client</artifactId>
+            <scope>provided</scope>
         </dependency>
-        <!-- Readiness, the change of keys, and the meters that are counted. -->
+        <!-- A caller's endpoint that changes the key, and its meters. -->
         <dependency>
             <groupId>org.springframework.boot</groupId>
             <artifactId>spring-boot-starter-actuator</artifactId>
+            <scope>provided</scope>
         </dependency>
         <dependency>
             <groupId>io.micrometer</groupId>
             <artifactId>micrometer-registry-prometheus</artifactId>
+            <scope>provided</scope>
         </dependency>
     </dependencies>
 
@@ -68,15 +74,27 @@
             <plugin>
                 <artifactId>maven-dependency-plugin</artifactId>
                 <executions>
+                    <!-- An instance lacks what is provided, and so starts sooner. -->
                     <execution>
-                        <id>class-path</id>
+                        <id>instance</id>
                         <phase>generate-resources</phase>
                         <goals>
                             <goal>build-classpath</goal>
                         </goals>
                         <configuration>
                             <includeScope>runtime</includeScope>
-                            <outputFile>${project.build.directory}/libraries.cp</outputFile>
+                            <outputFile>${project.build.directory}/instance.cp</outputFile>
+                        </configuration>
+                    </execution>
+                    <execution>
+                        <id>caller</id>
+                        <phase>generate-resources</phase>
+                        <goals>
+                            <goal>build-classpath</goal>
+                        </goals>
+                        <configuration>
+                            <includeScope>test</includeScope>
+                            <outputFile>${project.build.directory}/caller.cp</outputFile>
                         </configuration>
                     </execution>
                 </executions>

@@ -13,7 +13,7 @@ record Call(long began, long ended, String caller, String service, Kind kind, St
         GRPC
     }
 
-    static final Duration TIMEOUT = Duration.ofSeconds(2);
+    static final Duration TIMEOUT = Duration.ofSeconds(5);
 
     private static final String FILE = "calls.tsv";
 

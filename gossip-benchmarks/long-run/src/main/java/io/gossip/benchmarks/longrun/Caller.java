@@ -7,6 +7,7 @@ import io.grpc.ClientInterceptors;
 import io.grpc.Metadata;
 import io.grpc.stub.ClientCalls;
 import io.grpc.stub.MetadataUtils;
+import java.time.Duration;
 import java.util.UUID;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -17,6 +18,7 @@ import java.util.function.Supplier;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
 import org.springframework.boot.restclient.autoconfigure.RestClientBuilderConfigurer;
 import org.springframework.boot.webclient.WebClientCustomizer;
 import org.springframework.cloud.client.loadbalancer.LoadBalanced;
@@ -25,8 +27,10 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.core.NestedExceptionUtils;
 import org.springframework.grpc.client.GrpcChannelFactory;
 import org.springframework.http.HttpMethod;
+import org.springframework.http.client.ReactorResourceFactory;
 import org.springframework.web.client.RestClient;
 import org.springframework.web.reactive.function.client.WebClient;
+import reactor.netty.resources.ConnectionProvider;
 
 /** An application that calls all services at a fixed rate, whether or not earlier calls have ended. It configures no retries. */
 @EnableAutoConfiguration
@@ -36,7 +40,7 @@ class Caller {
     static final String KEY = "x-key";
 
     /** Between two calls of one kind to one service. */
-    private static final int PAUSE_MILLIS = 250;
+    private static final int PAUSE_MILLIS = 500;
 
     private final ScheduledExecutorService clock = Executors.newSingleThreadScheduledExecutor();
     /** Fixed, so that a change in the number of threads is not the experiment's. */
@@ -61,13 +65,27 @@ class Caller {
         return builder;
     }
 
+    /** By default, Reactor Netty keeps a pool for each address that it has ever called, with the closed connections in it. */
+    @Bean
+    @ConditionalOnBooleanProperty("evict-pools")
+    ReactorResourceFactory evictingPools() {
+        ReactorResourceFactory resources = new ReactorResourceFactory();
+        resources.setUseGlobalResources(false);
+        resources.setConnectionProviderSupplier(() -> ConnectionProvider.builder("evicting")
+                .maxConnections(500)
+                .evictInBackground(Duration.ofSeconds(30))
+                .disposeInactivePoolsInBackground(Duration.ofSeconds(30), Duration.ofMinutes(1))
+                .build());
+        return resources;
+    }
+
     private void keepCalling(ApplicationContext context, String service) {
         String name = context.getEnvironment().getRequiredProperty("gossip.node-name");
         for (Call.Kind kind : Call.Kind.values()) {
             Supplier<String> request;
             if (kind == Call.Kind.GRPC) {
                 request = grpc(context, service);
-            } else if (name.equals(Cluster.REACTIVE_CALLER)) {
+            } else if (!name.equals(Cluster.BLOCKING_CALLER)) {
                 request = webClient(context, service, HttpMethod.valueOf(kind.name()));
             } else {
                 request = restClient(context, service, HttpMethod.valueOf(kind.name()));

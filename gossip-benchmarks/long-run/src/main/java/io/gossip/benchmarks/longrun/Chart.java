@@ -42,7 +42,7 @@ final class Chart {
     private void legend() {
         int line = 0;
         for (String process : samples.keySet()) {
-            int x = 14 + 150 * line;
+            int x = 14 + 140 * line;
             add("<path class=\"line line%d\" d=\"M%d %dh32\"/>", line++, x, LEGEND - 5);
             text(x + 40, LEGEND, "plain", process);
         }
@@ -116,6 +116,7 @@ final class Chart {
                 .line0 { stroke: #0969da }
                 .line1 { stroke: #bc4c00; stroke-dasharray: 7 3 }
                 .line2 { stroke: #1a7f37; stroke-dasharray: 2 2 }
+                .line3 { stroke: #8250df; stroke-dasharray: 10 3 2 3 }
                 .strong { font-weight: 600 }
                 .weak { fill: #59636e }
                 .large { font-size: 19px }
@@ -129,11 +130,12 @@ final class Chart {
                 .line0 { stroke: #4493f8 }
                 .line1 { stroke: #f0883e }
                 .line2 { stroke: #3fb950 }
+                .line3 { stroke: #ab7df8 }
                 .weak { fill: #9198a1 }
                 }
                 </style>
                 <rect class="page" x="0.5" y="0.5" width="%3$d" height="%4$d" rx="8"/>
-                <text class="strong large" x="14" y="28">Two callers and an agent that keep running</text>
+                <text class="strong large" x="14" y="28">Three callers and an agent that keep running</text>
                 <text class="weak" x="14" y="50">%5$,d instances are replaced around them in %6$.0f minutes</text>
                 %7$s</svg>
                 """, WIDTH, height, WIDTH - 1, height - 1, replaced, minutes, body);

@@ -21,23 +21,18 @@ record Child(String name, String address, Process process) {
     private static final HttpClient HTTP =
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
 
-    /** Returns when it is ready. */
-    static Child start(String name, String address, List<String> arguments) throws IOException, InterruptedException {
-        // The last two leave neither dead objects nor soft references in the heap after a full collection.
-        List<String> command = new ArrayList<>(List.of(
-                tool("java"),
-                "-Xmx256m",
-                "-XX:+UseSerialGC",
-                "-XX:TieredStopAtLevel=1",
-                "-XX:MarkSweepDeadRatio=0",
-                "-XX:SoftRefLRUPolicyMSPerMB=0"));
+    /** Returns when its web server answers a request for the path. */
+    static Child start(String name, String address, String readyPath, List<String> arguments)
+            throws IOException, InterruptedException {
+        List<String> command = new ArrayList<>(
+                List.of(tool("java"), "-Xmx256m", "-Xms256m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1"));
         command.addAll(arguments);
         Process process = new ProcessBuilder(command)
                 .redirectErrorStream(true)
                 .redirectOutput(new File("logs", name + ".log"))
                 .start();
         Child child = new Child(name, address, process);
-        child.awaitReadiness();
+        child.awaitReadiness(readyPath);
         return child;
     }
 
@@ -45,11 +40,11 @@ record Child(String name, String address, Process process) {
         return Path.of(System.getProperty("java.home"), "bin", name).toString();
     }
 
-    private void awaitReadiness() throws InterruptedException, IOException {
+    private void awaitReadiness(String path) throws InterruptedException, IOException {
         long end = System.nanoTime() + PATIENCE.toNanos();
         while (true) {
             try {
-                get(PORT, "/actuator/health/readiness");
+                get(PORT, path);
                 return;
             } catch (IOException e) {
                 if (process.waitFor(200, TimeUnit.MILLISECONDS) || System.nanoTime() - end > 0) {
@@ -59,9 +54,13 @@ record Child(String name, String address, Process process) {
         }
     }
 
-    /** Shuts it down in an orderly way. */
-    void stop() throws IOException, InterruptedException {
+    /** Begins an orderly shutdown. */
+    Child stop() {
         process.destroy();
+        return this;
+    }
+
+    void awaitEnd() throws IOException, InterruptedException {
         if (!process.waitFor(PATIENCE.toSeconds(), TimeUnit.SECONDS)) {
             throw new IOException(name + " does not end; see its log");
         }

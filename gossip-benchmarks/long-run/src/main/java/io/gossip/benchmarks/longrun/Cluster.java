@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 
 /** The processes of the experiment, and their settings. No name and no address of an instance is used twice. */
@@ -19,11 +20,15 @@ final class Cluster {
     static final String BLOCKING_CALLER = "rest-client";
     /** Routes by key and by zone, and calls with Reactor Netty. */
     static final String REACTIVE_CALLER = "web-client";
+    /** The same, but Reactor Netty drops its pools of connections to addresses that are no longer called. */
+    static final String EVICTING_CALLER = "web-client-evicting";
 
     static final String AGENT = "agent";
 
     private static final List<String> SEEDS = List.of("127.0.1.1", "127.0.1.2");
-    private static final String ARCHIVE = "-XX:SharedArchiveFile=classes.jsa";
+    private static final String HEALTH = "/actuator/health";
+    /** With these, a full collection leaves neither dead objects nor soft references in the heap. */
+    private static final List<String> EXACT_HEAP = List.of("-XX:MarkSweepDeadRatio=0", "-XX:SoftRefLRUPolicyMSPerMB=0");
 
     private final Map<String, List<Child>> instances = new HashMap<>();
     private final List<Child> permanent = new ArrayList<>();
@@ -36,7 +41,9 @@ final class Cluster {
         Child agent = startAgent(AGENT, SEEDS.get(0));
         secondAgent = startSecondAgent();
         // An archive of classes halves the processor time in which an instance starts.
-        startInstance(SERVICES.get(0), "-XX:ArchiveClassesAtExit=classes.jsa").stop();
+        startInstance(SERVICES.get(0), "-XX:ArchiveClassesAtExit=classes.jsa")
+                .stop()
+                .awaitEnd();
         for (String service : SERVICES) {
             instances.put(service, new ArrayList<>());
             for (int i = 0; i < REPLICAS; i++) {
@@ -48,6 +55,8 @@ final class Cluster {
                 new ArrayList<>(List.of("--gossip.zone=zone-0", "--gossip.loadbalancer.zone-overload=1.25"));
         routing.add("--gossip.loadbalancer.key-headers." + SERVICES.get(0) + "=" + Caller.KEY);
         permanent.add(startCaller(REACTIVE_CALLER, "127.0.2.2", routing));
+        routing.add("--evict-pools=true");
+        permanent.add(startCaller(EVICTING_CALLER, "127.0.2.3", routing));
         permanent.add(agent);
     }
 
@@ -61,9 +70,21 @@ final class Cluster {
     }
 
     Child add(String service) throws IOException, InterruptedException {
-        Child instance = startInstance(service, ARCHIVE);
+        Child instance = startInstance(service, "-XX:SharedArchiveFile=classes.jsa");
         instances.get(service).add(instance);
         return instance;
+    }
+
+    /** As Kubernetes does, it stops an old instance whenever a new one is ready, and starts the next without waiting for that. */
+    void deploy(String service) throws IOException, InterruptedException {
+        List<Child> old = new ArrayList<>();
+        for (int i = 0; i < REPLICAS; i++) {
+            add(service);
+            old.add(remove(service, 0).stop());
+        }
+        for (Child instance : old) {
+            instance.awaitEnd();
+        }
     }
 
     /** Returns the instance, which still runs. The oldest has the index 0. */
@@ -75,7 +96,7 @@ final class Cluster {
         if (kill) {
             secondAgent.kill();
         } else {
-            secondAgent.stop();
+            secondAgent.stop().awaitEnd();
         }
         secondAgent = startSecondAgent();
     }
@@ -103,34 +124,33 @@ final class Cluster {
     }
 
     private Child startAgent(String name, String address) throws IOException, InterruptedException {
-        return launch(
-                name,
-                address,
-                List.of(
-                        "-jar",
-                        "agent/gossip-agent.jar",
-                        "--gossip.agent.file=" + name + ".json",
-                        "--gossip.agent.eureka.enabled=true",
-                        "--gossip.agent.eureka.password-required=false",
-                        "--gossip.agent.eureka.warm-up=0s",
-                        "--gossip.agent.eureka.address=" + address));
+        List<String> arguments = new ArrayList<>(EXACT_HEAP);
+        arguments.addAll(List.of(
+                "-jar",
+                "agent/gossip-agent.jar",
+                "--gossip.agent.file=" + name + ".json",
+                "--gossip.agent.eureka.enabled=true",
+                "--gossip.agent.eureka.password-required=false",
+                "--gossip.agent.eureka.warm-up=0s",
+                "--gossip.agent.eureka.address=" + address));
+        return launch(name, address, HEALTH, arguments);
     }
 
     private Child startInstance(String service, String archive) throws IOException, InterruptedException {
         int number = ++started;
         String address = "127.%d.%d.%d".formatted(1 + number / 62_500, number / 250 % 250, 1 + number % 250);
-        List<String> arguments = application(archive, "Instance", service);
+        List<String> arguments = application(List.of(archive, "-Xlog:cds*=off"), "Instance", service);
         arguments.add("--spring.grpc.server.address=" + address);
         arguments.add("--gossip.zone=zone-" + number % 2);
         // The second service has more metadata than fits into tags, so that members fetch it.
         arguments.add("--gossip.registration.metadata.build="
                 + ("#" + number).repeat(service.equals(SERVICES.get(0)) ? 1 : 400));
-        return launch(service + "-" + number, address, arguments);
+        return launch(service + "-" + number, address, "/", arguments);
     }
 
     private Child startCaller(String name, String address, List<String> settings)
             throws IOException, InterruptedException {
-        List<String> arguments = application(ARCHIVE, "Caller", name);
+        List<String> arguments = application(EXACT_HEAP, "Caller", name);
         arguments.addAll(List.of(
                 "--spring.grpc.server.enabled=false",
                 "--spring.http.clients.imperative.factory=jdk",
@@ -141,22 +161,21 @@ final class Cluster {
         SERVICES.forEach(
                 service -> arguments.add("--spring.grpc.client.channel.%s.target=gossip:///%1$s".formatted(service)));
         arguments.addAll(settings);
-        return launch(name, address, arguments);
+        return launch(name, address, HEALTH, arguments);
     }
 
-    private static List<String> application(String archive, String main, String service) {
-        return new ArrayList<>(List.of(
-                archive,
-                "-Xlog:cds=off",
-                "-Xlog:cds+dynamic=off",
+    private static List<String> application(List<String> options, String main, String service) {
+        List<String> arguments = new ArrayList<>(options);
+        arguments.addAll(List.of(
                 "-cp",
-                "lib/*",
+                "long-run.jar:" + main.toLowerCase(Locale.ROOT) + "/*",
                 Cluster.class.getPackageName() + "." + main,
-                "--spring.application.name=" + service,
-                "--spring.mvc.servlet.load-on-startup=1"));
+                "--spring.application.name=" + service));
+        return arguments;
     }
 
-    private Child launch(String name, String address, List<String> program) throws IOException, InterruptedException {
+    private Child launch(String name, String address, String readyPath, List<String> program)
+            throws IOException, InterruptedException {
         List<String> arguments = new ArrayList<>(program);
         arguments.addAll(List.of(
                 "--server.address=" + address,
@@ -165,7 +184,7 @@ final class Cluster {
                 "--gossip.bind-address=" + address,
                 "--gossip.seeds=" + String.join(",", SEEDS),
                 "--gossip.encryption.key=" + key));
-        return Child.start(name, address, arguments);
+        return Child.start(name, address, readyPath, arguments);
     }
 
     private static String newKey() {

@@ -11,8 +11,8 @@ final class LongRun {
 
     /** The callers' first calls load classes and open channels, and belong to no event. */
     private static final Duration WARM_UP = Duration.ofSeconds(15);
-    /** Longer than a call may take, so that a call fails within the event that makes it fail. */
-    private static final Duration PAUSE = Call.TIMEOUT.plusSeconds(1);
+    /** After each event, so that its late effects are not counted for the next one. */
+    private static final Duration PAUSE = Duration.ofSeconds(3);
 
     private static final Duration BETWEEN_SAMPLES = Duration.ofSeconds(30);
 
@@ -59,10 +59,8 @@ final class LongRun {
         int replaced = 0;
         String detail = switch (kind) {
             case DEPLOYMENT -> {
-                for (; replaced < Cluster.REPLICAS; replaced++) {
-                    cluster.add(service);
-                    cluster.remove(service, 0).stop();
-                }
+                cluster.deploy(service);
+                replaced = Cluster.REPLICAS;
                 yield service;
             }
             case KILL -> {
