@@ -8,6 +8,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** The processes of the experiment, and their settings. No name and no address of an instance is used twice. */
 final class Cluster {
@@ -26,6 +28,7 @@ final class Cluster {
     static final String AGENT = "agent";
 
     private static final List<String> SEEDS = List.of("127.0.1.1", "127.0.1.2");
+    private static final Pattern FAILED_MEMBER = Pattern.compile("\"([^\"]+)\":\"the member has failed\"");
     private static final String HEALTH = "/actuator/health";
     /** With these, a full collection leaves neither dead objects nor soft references in the heap. */
     private static final List<String> EXACT_HEAP = List.of("-XX:MarkSweepDeadRatio=0", "-XX:SoftRefLRUPolicyMSPerMB=0");
@@ -101,22 +104,30 @@ final class Cluster {
         secondAgent = startSecondAgent();
     }
 
-    /** Follows the manual, which says to repeat the operation until it succeeds. Returns the number of attempts. */
+    /**
+     * Follows the manual: a failed member holds up the change, until an operator declares that it will not return.
+     *
+     * @return the number of attempts
+     */
     int changeKey() throws IOException, InterruptedException {
         key = newKey();
         for (int attempt = 1; ; attempt++) {
-            String answer = permanent
-                    .get(0)
-                    .post("/actuator/gossip", "{\"operation\":\"rotate-keys\",\"key\":\"" + key + "\"}");
+            String answer = operate("rotate-keys", "key", key);
             if (answer.contains("\"succeeded\":true")) {
                 return attempt;
             }
-            System.err.println("The key has not changed everywhere: " + answer);
             if (attempt == 10) {
-                throw new IOException("The key cannot be changed");
+                throw new IOException("The key cannot be changed: " + answer);
             }
-            Thread.sleep(2000);
+            for (Matcher failed = FAILED_MEMBER.matcher(answer); failed.find(); ) {
+                operate("force-leave", "node", failed.group(1));
+            }
+            Thread.sleep(1000L * attempt);
         }
+    }
+
+    private String operate(String operation, String field, String value) throws IOException, InterruptedException {
+        return permanent.get(0).post("/actuator/gossip", "{\"operation\":\"%s\",\"%s\":\"%s\"}".formatted(operation, field, value));
     }
 
     private Child startSecondAgent() throws IOException, InterruptedException {

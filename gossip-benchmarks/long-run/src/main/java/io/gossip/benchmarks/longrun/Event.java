@@ -9,7 +9,7 @@ import java.util.stream.Stream;
 record Event(long began, long ended, Kind kind, int replaced, String detail) {
 
     enum Kind {
-        DEPLOYMENT("deployment of three instances", 8),
+        DEPLOYMENT("deployment of three instances", 10),
         KILL("an instance is killed and replaced", 6),
         FREEZE("an instance is frozen for 1 to 25 s", 3),
         KEY_CHANGE("the key changes", 3),
