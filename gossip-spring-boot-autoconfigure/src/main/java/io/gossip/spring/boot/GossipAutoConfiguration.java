@@ -9,6 +9,7 @@ import io.gossip.serf.Serf;
 import io.gossip.spring.boot.event.GossipEventPublisher;
 import io.gossip.spring.boot.event.GossipQueryHandler;
 import io.gossip.spring.boot.event.GossipSubscriptions;
+import io.gossip.spring.boot.internal.GatedReadiness;
 import io.gossip.transport.AddressLookup;
 import io.gossip.transport.TransportFactory;
 import io.gossip.wire.CodecFactory;
@@ -18,10 +19,12 @@ import java.net.InetAddress;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
+import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.BeanFactoryInitializer;
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.annotation.Qualifier;
+import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
@@ -29,6 +32,8 @@ import org.springframework.boot.context.properties.ConfigurationPropertiesBindHa
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.boot.health.application.ReadinessStateHealthIndicator;
+import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.boot.ssl.SslBundles;
 import org.springframework.cloud.commons.util.InetUtils;
 import org.springframework.context.ApplicationEventPublisher;
@@ -196,6 +201,29 @@ public final class GossipAutoConfiguration {
     @ConditionalOnMissingBean
     NodeConnection gossipNodeConnection(GossipNode node, GossipProperties properties) {
         return new NodeConnection(node, properties);
+    }
+
+    /** Not conditional on {@code gossip.ready-members}, which an application that was processed ahead of time gets later. */
+    @Configuration(proxyBeanMethods = false)
+    @ConditionalOnClass(ReadinessStateHealthIndicator.class)
+    static class ReadyMembers {
+
+        @Bean
+        static BeanPostProcessor gossipReadyMembers(BeanFactory beans) {
+            return new BeanPostProcessor() {
+                @Override
+                public Object postProcessAfterInitialization(Object bean, String beanName) {
+                    if (!beanName.equals("readinessStateHealthIndicator") || !(bean instanceof HealthIndicator own)) {
+                        return bean;
+                    }
+                    String name = beans.getBean(GossipProperties.class).readyMembers();
+                    return name == null
+                            ? bean
+                            : GatedReadiness.of(
+                                    own, name, beans.getBean(NodeSettings.class).seeds(), beans);
+                }
+            };
+        }
     }
 
     /**

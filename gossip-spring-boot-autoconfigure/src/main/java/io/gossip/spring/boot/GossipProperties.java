@@ -64,6 +64,8 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  *     any.
  * @param acceptedLabel A second label that this node accepts while the cluster changes its label, or "none" to accept nodes
  *     without a label.
+ * @param readyMembers DNS name that lists the members that are ready, such as a headless service. A starting instance passes
+ *     its readiness probe once it is in one cluster with most of them, or there are none. By default it does not wait.
  */
 @ConfigurationProperties("gossip")
 public record GossipProperties(
@@ -91,7 +93,8 @@ public record GossipProperties(
         @DefaultValue Loadbalancer loadbalancer,
         @DefaultValue("false") boolean failFast,
         @Nullable List<String> allowedNetworks,
-        @Nullable String acceptedLabel) {
+        @Nullable String acceptedLabel,
+        @Nullable String readyMembers) {
 
     /** Blanks, including the invisible characters in text copied from web pages, and quotes. */
     private static final Pattern AROUND = Pattern.compile("^[\\s\\p{Z}\\p{Cf}\"']+|[\\s\\p{Z}\\p{Cf}\"']+$");
@@ -124,6 +127,7 @@ public record GossipProperties(
      * @param failFast see above
      * @param allowedNetworks see above
      * @param acceptedLabel see above
+     * @param readyMembers see above
      */
     @ConstructorBinding
     public GossipProperties {
@@ -138,6 +142,91 @@ public record GossipProperties(
         tags = stripped(tags);
         allowedNetworks = allowedNetworks == null || texts(allowedNetworks).isEmpty() ? null : texts(allowedNetworks);
         acceptedLabel = textOrNull(acceptedLabel);
+        readyMembers = textOrNull(readyMembers);
+    }
+
+    /**
+     * Settings of an instance whose readiness does not wait for the cluster. Kept for compatibility.
+     *
+     * @param enabled see above
+     * @param nodeName see above
+     * @param bindAddress see above
+     * @param bindPort see above
+     * @param portFallback see above
+     * @param advertiseAddress see above
+     * @param advertisePort see above
+     * @param seeds see above
+     * @param snapshotFile see above
+     * @param profile see above
+     * @param zone see above
+     * @param label see above
+     * @param compression see above
+     * @param compressors see above
+     * @param encryption see above
+     * @param ssl see above
+     * @param tags see above
+     * @param leaveTimeout see above
+     * @param keepInstancesWhenCutOff see above
+     * @param expectedMembers see above
+     * @param registration see above
+     * @param loadbalancer see above
+     * @param failFast see above
+     * @param allowedNetworks see above
+     * @param acceptedLabel see above
+     */
+    public GossipProperties(
+            boolean enabled,
+            @Nullable String nodeName,
+            @Nullable String bindAddress,
+            @Nullable Integer bindPort,
+            @Nullable Integer portFallback,
+            @Nullable String advertiseAddress,
+            int advertisePort,
+            @Nullable List<String> seeds,
+            @Nullable String snapshotFile,
+            Profile profile,
+            @Nullable String zone,
+            @Nullable String label,
+            boolean compression,
+            @Nullable List<String> compressors,
+            Encryption encryption,
+            Ssl ssl,
+            Map<String, String> tags,
+            Duration leaveTimeout,
+            boolean keepInstancesWhenCutOff,
+            @Nullable Integer expectedMembers,
+            Registration registration,
+            Loadbalancer loadbalancer,
+            boolean failFast,
+            @Nullable List<String> allowedNetworks,
+            @Nullable String acceptedLabel) {
+        this(
+                enabled,
+                nodeName,
+                bindAddress,
+                bindPort,
+                portFallback,
+                advertiseAddress,
+                advertisePort,
+                seeds,
+                snapshotFile,
+                profile,
+                zone,
+                label,
+                compression,
+                compressors,
+                encryption,
+                ssl,
+                tags,
+                leaveTimeout,
+                keepInstancesWhenCutOff,
+                expectedMembers,
+                registration,
+                loadbalancer,
+                failFast,
+                allowedNetworks,
+                acceptedLabel,
+                null);
     }
 
     /**

@@ -6,6 +6,7 @@ import io.gossip.runtime.ConfigurationException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** The starter's own rules for the properties. The core checks what it is given; see {@link NodeSettings}. */
@@ -13,6 +14,9 @@ final class PropertyRules {
 
     private static final int MAX_PORT = 65_535;
     private static final int MAX_FALLBACK = 1000;
+
+    private static final Pattern DNS_NAME =
+            Pattern.compile("(?=.{1,253}$)(?![0-9.]+$)[\\w-]{1,63}(\\.[\\w-]{1,63})*\\.?");
 
     private static final String HINT = "hint";
 
@@ -40,6 +44,7 @@ final class PropertyRules {
         }
         notNegative("gossip.leave-timeout", properties.leaveTimeout());
         between("gossip.expected-members", properties.expectedMembers(), 1, Integer.MAX_VALUE);
+        checkReadyMembers(properties.readyMembers());
 
         checkRouting(properties.loadbalancer());
         GossipProperties.Registration registration = properties.registration();
@@ -88,6 +93,13 @@ final class PropertyRules {
                         "the name of one other service, such as " + service + "-west");
             }
         });
+    }
+
+    private static void checkReadyMembers(@Nullable String name) {
+        if (name != null && !DNS_NAME.matcher(name).matches()) {
+            throw new ConfigurationException(
+                    "gossip.ready-members", "'" + name + "'", "one DNS name without a port, such as gossip-ready");
+        }
     }
 
     /** Rejects a host that other members could not call. */

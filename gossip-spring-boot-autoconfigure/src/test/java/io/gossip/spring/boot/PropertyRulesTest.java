@@ -48,6 +48,23 @@ class PropertyRulesTest {
     }
 
     @ParameterizedTest
+    @ValueSource(
+            strings = {"gossip-ready:7946", "gossip-ready.shop,gossip-ready.billing", "10.0.0.1", "a..b", "${NAME}"})
+    void rejectsReadyMembersThatAreNotOneName(String name) {
+        GossipProperties properties = bind(Map.of("gossip.ready-members", name));
+
+        assertThatExceptionOfType(ConfigurationException.class)
+                .isThrownBy(() -> PropertyRules.check(properties))
+                .withMessageContainingAll("gossip.ready-members", name, "one DNS name");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "gossip-ready", "gossip-ready.shop.svc.cluster.local."})
+    void acceptsShortAndFullNamesOfReadyMembers(String name) {
+        check(bind(Map.of("gossip.ready-members", name)));
+    }
+
+    @ParameterizedTest
     @ValueSource(strings = {"X-Key:", "X-Key,X-User", "Schlüssel", "key-BIN"})
     void rejectsAKeyHeaderThatCallsCannotCarry(String header) {
         GossipProperties properties = bind(Map.of("gossip.loadbalancer.key-headers.billing", header));

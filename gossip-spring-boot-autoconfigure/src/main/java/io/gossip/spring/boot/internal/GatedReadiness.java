@@ -1,0 +1,94 @@
+package io.gossip.spring.boot.internal;
+
+import io.gossip.GossipNode;
+import io.gossip.internal.address.SeedLookup;
+import io.gossip.serf.MemberStatus;
+import io.gossip.transport.AddressLookup;
+import java.net.InetAddress;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.springframework.beans.factory.BeanFactory;
+import org.springframework.boot.availability.ApplicationAvailability;
+import org.springframework.boot.health.application.ReadinessStateHealthIndicator;
+import org.springframework.boot.health.contributor.Health;
+import org.springframework.boot.health.contributor.HealthIndicator;
+import org.springframework.boot.health.contributor.Status;
+
+/**
+ * Spring Boot's indicator {@code readinessState}, held back by a {@link ReadinessGate}.
+ *
+ * <p>That indicator is in the readiness group without any setting, and in no group for liveness. The application's
+ * {@code ReadinessState} stays its own, so its start and its registration do not wait.
+ */
+public final class GatedReadiness extends ReadinessStateHealthIndicator {
+
+    private final HealthIndicator application;
+    private final ReadinessGate gate;
+
+    private GatedReadiness(ApplicationAvailability availability, HealthIndicator application, ReadinessGate gate) {
+        super(availability);
+        this.application = application;
+        this.gate = gate;
+    }
+
+    /**
+     * Puts the gate in front of an indicator.
+     *
+     * @param application the indicator
+     * @param name the name that lists the ready members
+     * @param seeds the seeds of the node
+     * @param beans the source of the node
+     * @return the replacement of the indicator
+     */
+    public static HealthIndicator of(HealthIndicator application, String name, List<String> seeds, BeanFactory beans) {
+        return new GatedReadiness(
+                beans.getBean(ApplicationAvailability.class),
+                application,
+                new ReadinessGate(
+                        name,
+                        seeds,
+                        new RealNode(beans.getBean(GossipNode.class)),
+                        beans.getBeanProvider(AddressLookup.class).getIfAvailable(SeedLookup::new),
+                        GatedReadiness::inBackground,
+                        System::nanoTime));
+    }
+
+    private static void inBackground(Runnable task) {
+        Thread thread = new Thread(task, "gossip-readiness");
+        thread.setDaemon(true);
+        thread.start();
+    }
+
+    @Override
+    protected void doHealthCheck(Health.Builder builder) {
+        Health health = application.health();
+        if (health != null) {
+            builder.status(health.getStatus()).withDetails(health.getDetails());
+        }
+        if (health == null || health.getStatus().equals(Status.UP)) {
+            gate.obstacle().ifPresent(why -> builder.outOfService().withDetail("gossip", why));
+        }
+    }
+
+    private record RealNode(GossipNode node) implements ReadinessGate.Node {
+
+        @Override
+        public boolean isConnected() {
+            return node.isConnected();
+        }
+
+        @Override
+        public InetAddress address() {
+            return node.advertisedAddress().socketAddress().getAddress();
+        }
+
+        @Override
+        public Set<InetAddress> liveMembers() {
+            return node.serf().members().stream()
+                    .filter(member -> member.status() == MemberStatus.ALIVE)
+                    .map(member -> member.address().socketAddress().getAddress())
+                    .collect(Collectors.toSet());
+        }
+    }
+}
