@@ -10,6 +10,16 @@ spec:
     - { name: gossip-udp, port: 7946, protocol: UDP }
     - { name: gossip-tcp, port: 7946, protocol: TCP }
 ---
+apiVersion: v1
+kind: Service
+metadata:
+  name: gossip-ready
+spec:
+  clusterIP: None                  # the name resolves to the members that are ready
+  selector: { gossip: member }
+  ports:
+    - { name: gossip-tcp, port: 7946, protocol: TCP }
+---
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:
@@ -17,13 +27,11 @@ metadata:
 spec:
   podSelector:
     matchLabels: { gossip: member }
-  policyTypes: [Ingress]           # closes every port that is not listed
+  policyTypes: [Ingress]           # closes every port that no policy opens
   ingress:
     - from:
-        - podSelector:
+        - podSelector:             # of this namespace
             matchLabels: { gossip: member }
       ports:
         - { port: 7946, protocol: UDP }
         - { port: 7946, protocol: TCP }
-    - ports:
-        - { port: http }           # from anywhere

@@ -2,14 +2,27 @@ apiVersion: apps/v1
 kind: Deployment
 metadata:
   name: inventory
-spec:
-  replicas: 2
+spec:                                     # no replicas, or each apply would overrule the autoscaler
+  strategy:
+    rollingUpdate: { maxUnavailable: 0 }  # an old pod stops when a new one is ready
   selector:
     matchLabels: { app: inventory }
   template:
     metadata:
       labels: { app: inventory, gossip: member }
+      annotations: { cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: tmp }
     spec:
+      topologySpreadConstraints:
+        - topologyKey: kubernetes.io/hostname
+          maxSkew: 1
+          whenUnsatisfiable: ScheduleAnyway
+          labelSelector: { matchLabels: { app: inventory } }
+          matchLabelKeys: [pod-template-hash]
+        - topologyKey: topology.kubernetes.io/zone   # remove it if your machines lack this label
+          maxSkew: 1
+          whenUnsatisfiable: ScheduleAnyway
+          labelSelector: { matchLabels: { app: inventory } }
+          matchLabelKeys: [pod-template-hash]
       terminationGracePeriodSeconds: 40   # 5 s to leave, and 30 s for open requests
       enableServiceLinks: false           # their variables can look like Spring's properties
       automountServiceAccountToken: false
@@ -26,6 +39,8 @@ spec:
           env:
             - { name: SERVER_PORT, value: "8080" }
             - { name: GOSSIP_SEEDS, value: gossip }
+            - { name: GOSSIP_READY_MEMBERS, value: gossip-ready }
+            - { name: GOSSIP_EMERGENCY_FILE, value: /etc/gossip-emergency/emergency.json }
             - name: GOSSIP_LABEL          # keeps the namespaces apart
               valueFrom: { fieldRef: { fieldPath: metadata.namespace } }
             - name: GOSSIP_ENCRYPTION_KEY
@@ -43,7 +58,7 @@ spec:
             httpGet: { path: /actuator/health/liveness, port: http }
             timeoutSeconds: 5
           resources:
-            requests: { cpu: 100m, memory: 1Gi }
+            requests: { cpu: 200m, memory: 1Gi }
             limits: { memory: 1Gi }
           securityContext:
             allowPrivilegeEscalation: false
@@ -51,5 +66,40 @@ spec:
             capabilities: { drop: [ALL] }
           volumeMounts:
             - { name: tmp, mountPath: /tmp }
+            - { name: emergency, mountPath: /etc/gossip-emergency }   # with subPath, it would not change
       volumes:
         - { name: tmp, emptyDir: {} }
+        - { name: emergency, configMap: { name: gossip-emergency, optional: true } }
+---
+apiVersion: policy/v1
+kind: PodDisruptionBudget
+metadata:
+  name: inventory
+spec:
+  selector:
+    matchLabels: { app: inventory }
+  maxUnavailable: 1                       # a drain takes one pod at a time,
+  unhealthyPodEvictionPolicy: AlwaysAllow # and does not wait for one that is not ready
+---
+apiVersion: v1
+kind: Service                             # for the emergency file
+metadata:
+  name: inventory
+spec:
+  selector: { app: inventory }
+  ports:
+    - { name: http, port: 8080, targetPort: http }
+---
+apiVersion: autoscaling/v2
+kind: HorizontalPodAutoscaler
+metadata:
+  name: inventory
+spec:
+  scaleTargetRef: { apiVersion: apps/v1, kind: Deployment, name: inventory }
+  minReplicas: 2
+  maxReplicas: 6
+  metrics:
+    - type: Resource
+      resource: { name: cpu, target: { type: Utilization, averageUtilization: 80 } }
+  behavior:
+    scaleUp: { stabilizationWindowSeconds: 120 }   # a new JVM is busy compiling

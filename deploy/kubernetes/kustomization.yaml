@@ -3,6 +3,7 @@ apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 resources:
   - gossip.yaml
+  - calls.yaml
   - inventory.yaml
   - storefront.yaml
   - agent.yaml

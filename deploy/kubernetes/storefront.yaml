@@ -3,13 +3,26 @@ kind: Deployment
 metadata:
   name: storefront
 spec:
-  replicas: 1
+  strategy:
+    rollingUpdate: { maxUnavailable: 0 }
   selector:
     matchLabels: { app: storefront }
   template:
     metadata:
       labels: { app: storefront, gossip: member }
+      annotations: { cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: tmp }
     spec:
+      topologySpreadConstraints:
+        - topologyKey: kubernetes.io/hostname
+          maxSkew: 1
+          whenUnsatisfiable: ScheduleAnyway
+          labelSelector: { matchLabels: { app: storefront } }
+          matchLabelKeys: [pod-template-hash]
+        - topologyKey: topology.kubernetes.io/zone
+          maxSkew: 1
+          whenUnsatisfiable: ScheduleAnyway
+          labelSelector: { matchLabels: { app: storefront } }
+          matchLabelKeys: [pod-template-hash]
       terminationGracePeriodSeconds: 40
       enableServiceLinks: false
       automountServiceAccountToken: false
@@ -26,6 +39,8 @@ spec:
           env:
             - { name: SERVER_PORT, value: "8080" }
             - { name: GOSSIP_SEEDS, value: gossip }
+            - { name: GOSSIP_READY_MEMBERS, value: gossip-ready }
+            - { name: GOSSIP_EMERGENCY_FILE, value: /etc/gossip-emergency/emergency.json }
             - name: GOSSIP_LABEL
               valueFrom: { fieldRef: { fieldPath: metadata.namespace } }
             - name: GOSSIP_ENCRYPTION_KEY
@@ -43,7 +58,7 @@ spec:
             httpGet: { path: /actuator/health/liveness, port: http }
             timeoutSeconds: 5
           resources:
-            requests: { cpu: 100m, memory: 1Gi }
+            requests: { cpu: 200m, memory: 1Gi }
             limits: { memory: 1Gi }
           securityContext:
             allowPrivilegeEscalation: false
@@ -51,5 +66,40 @@ spec:
             capabilities: { drop: [ALL] }
           volumeMounts:
             - { name: tmp, mountPath: /tmp }
+            - { name: emergency, mountPath: /etc/gossip-emergency }
       volumes:
         - { name: tmp, emptyDir: {} }
+        - { name: emergency, configMap: { name: gossip-emergency, optional: true } }
+---
+apiVersion: policy/v1
+kind: PodDisruptionBudget
+metadata:
+  name: storefront
+spec:
+  selector:
+    matchLabels: { app: storefront }
+  maxUnavailable: 1
+  unhealthyPodEvictionPolicy: AlwaysAllow
+---
+apiVersion: v1
+kind: Service
+metadata:
+  name: storefront
+spec:
+  selector: { app: storefront }
+  ports:
+    - { name: http, port: 8080, targetPort: http }
+---
+apiVersion: autoscaling/v2
+kind: HorizontalPodAutoscaler
+metadata:
+  name: storefront
+spec:
+  scaleTargetRef: { apiVersion: apps/v1, kind: Deployment, name: storefront }
+  minReplicas: 2
+  maxReplicas: 6
+  metrics:
+    - type: Resource
+      resource: { name: cpu, target: { type: Utilization, averageUtilization: 80 } }
+  behavior:
+    scaleUp: { stabilizationWindowSeconds: 120 }

@@ -4,23 +4,25 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 
 class ManifestsTest {
 
     @Test
     void theManualShowsTheManifestsThatAreTested() throws IOException {
-        assertThat(Files.readString(Path.of("../../docs/kubernetes.md")))
+        assertThat(Manual.text())
                 .contains("```yaml\n" + read("gossip.yaml") + "```", "```yaml\n" + read("inventory.yaml") + "```");
     }
 
     @Test
     void theStorefrontAndTheAgentsHaveTheSameSettings() throws IOException {
         String inventory = read("inventory.yaml").replaceAll(" +#.*", "");
-        String settings = inventory.substring(inventory.indexOf("- { name: GOSSIP_SEEDS"));
-        assertThat(read("storefront.yaml")).endsWith(settings);
-        assertThat(read("agent.yaml")).endsWith(settings.replace("port: http", "port: page"));
+        assertThat(read("storefront.yaml")).isEqualTo(inventory.replace("inventory", "storefront"));
+        String agent = inventory.replace("inventory", "gossip-agent").replace("port: http", "port: page");
+        assertThat(read("agent.yaml"))
+                .contains(agent.substring(agent.indexOf("  strategy:"), agent.indexOf("image:")))
+                .endsWith(
+                        agent.substring(agent.indexOf("- { name: GOSSIP_SEEDS"), agent.indexOf("---\napiVersion: v1")));
     }
 
     private static String read(String manifest) throws IOException {

@@ -1,0 +1,30 @@
+package io.gossip.applications.kubernetes;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.regex.Pattern;
+
+/** The page {@code docs/kubernetes.md}, whose commands the tests run. */
+final class Manual {
+
+    private static final Pattern BLOCK = Pattern.compile("(?s)```\\w+\n(.*?) *```");
+
+    private Manual() {}
+
+    static String text() {
+        try {
+            return Files.readString(Path.of("../../docs/kubernetes.md"));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** The blocks of code in a section. */
+    static List<String> blocks(String heading) {
+        String section = text().split("\n## " + heading + "\n")[1].split("\n## ")[0];
+        return BLOCK.matcher(section).results().map(block -> block.group(1)).toList();
+    }
+}
