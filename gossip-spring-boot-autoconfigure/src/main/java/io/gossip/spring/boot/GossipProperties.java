@@ -64,6 +64,8 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  *     any.
  * @param acceptedLabel A second label that this node accepts while the cluster changes its label, or "none" to accept nodes
  *     without a label.
+ * @param emergencyFile File that normally does not exist. While it exists, its lists of instances replace those of the cluster,
+ *     and it can stop the node.
  * @param readyMembers DNS name that lists the members that are ready, such as a headless service. A starting instance passes
  *     its readiness probe once it is in one cluster with most of them, or there are none. By default it does not wait.
  */
@@ -94,6 +96,7 @@ public record GossipProperties(
         @DefaultValue("false") boolean failFast,
         @Nullable List<String> allowedNetworks,
         @Nullable String acceptedLabel,
+        @Nullable String emergencyFile,
         @Nullable String readyMembers) {
 
     /** Blanks, including the invisible characters in text copied from web pages, and quotes. */
@@ -127,6 +130,7 @@ public record GossipProperties(
      * @param failFast see above
      * @param allowedNetworks see above
      * @param acceptedLabel see above
+     * @param emergencyFile see above
      * @param readyMembers see above
      */
     @ConstructorBinding
@@ -142,11 +146,12 @@ public record GossipProperties(
         tags = stripped(tags);
         allowedNetworks = allowedNetworks == null || texts(allowedNetworks).isEmpty() ? null : texts(allowedNetworks);
         acceptedLabel = textOrNull(acceptedLabel);
+        emergencyFile = textOrNull(emergencyFile);
         readyMembers = textOrNull(readyMembers);
     }
 
     /**
-     * Settings of an instance whose readiness does not wait for the cluster. Kept for compatibility.
+     * Settings of a node without an emergency file, whose readiness does not wait for the cluster. Kept for compatibility.
      *
      * @param enabled see above
      * @param nodeName see above
@@ -226,6 +231,7 @@ public record GossipProperties(
                 failFast,
                 allowedNetworks,
                 acceptedLabel,
+                null,
                 null);
     }
 
