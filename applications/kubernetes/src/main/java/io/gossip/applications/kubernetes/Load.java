@@ -85,6 +85,8 @@ final class Load {
     @EventListener(ApplicationReadyEvent.class)
     @SuppressWarnings("FutureReturnValueIgnored") // runs until the pod ends
     void start() {
+        // Alone, because dozens of calls that all wait for classes to load would time out.
+        call("gossip", balanced, HttpMethod.GET);
         Executors.newSingleThreadScheduledExecutor()
                 .scheduleWithFixedDelay(this::callAll, 0, 100, TimeUnit.MILLISECONDS);
     }

@@ -9,6 +9,8 @@ import org.springframework.beans.factory.annotation.Value;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.SpringBootApplication;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
+import org.springframework.cloud.client.ServiceInstance;
+import org.springframework.cloud.client.discovery.DiscoveryClient;
 import org.springframework.context.annotation.Bean;
 import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -23,10 +25,12 @@ import org.springframework.web.bind.annotation.RestController;
 public class WorkApplication {
 
     private final String pod;
+    private final DiscoveryClient discovery;
     private volatile int status = 200;
 
-    WorkApplication(@Value("${HOSTNAME}") String pod) {
+    WorkApplication(@Value("${HOSTNAME}") String pod, DiscoveryClient discovery) {
         this.pod = pod;
+        this.discovery = discovery;
     }
 
     public static void main(String[] args) {
@@ -48,6 +52,14 @@ public class WorkApplication {
     @GetMapping("/seeds")
     String seeds() throws UnknownHostException {
         return Arrays.toString(InetAddress.getAllByName("gossip"));
+    }
+
+    @GetMapping("/hosts/{service}")
+    String hosts(@PathVariable String service) {
+        return discovery.getInstances(service).stream()
+                .map(ServiceInstance::getHost)
+                .toList()
+                .toString();
     }
 
     @PostMapping("/status/{next}")

@@ -104,6 +104,12 @@ final class Calls {
                         .toList());
     }
 
+    /** All calls of the caller that have ended. */
+    Period sinceTheStart() {
+        List<Call> calls = fetch().toList();
+        return new Period(calls.get(0).began, calls);
+    }
+
     private Stream<Call> fetch() {
         Objects.requireNonNullElse(caller.get(8080, "/results"), "")
                 .lines()

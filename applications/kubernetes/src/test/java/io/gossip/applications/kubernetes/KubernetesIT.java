@@ -61,7 +61,6 @@ class KubernetesIT {
     @Timeout(600)
     void startOnTheRelease() {
         shop = Namespace.create("shop");
-        shop.kubectl("create service clusterip work --tcp=8080");
         shop.deploy("work", "work", 3, manifest -> manifest.replace("work:local", "released:local"));
         shop.deploy("caller", "caller", 1, identity());
         pods = shop.awaitReady("work", 3);
@@ -152,7 +151,7 @@ class KubernetesIT {
     @Test
     @Order(7)
     void aReusedAddressBringsNoCallToAnotherNamespace() {
-        try (Namespace staging = Namespace.create("staging")) {
+        try (Namespace staging = Namespace.create("staging").withoutPolicies()) {
             staging.deploy("other", "work", 1, identity());
             List<Pod> strangers = new ArrayList<>();
             Period period = measure("another namespace reuses an address", ZERO, () -> {
@@ -223,6 +222,7 @@ class KubernetesIT {
                                 manifest,
                                 "name: GOSSIP_NODE_NAME, valueFrom: { fieldRef: { fieldPath: metadata.name } }")
                         .replace("kind: Deployment", "kind: StatefulSet")
+                        .replaceFirst("  strategy:\n.*\n", "")
                         .replace("  replicas:", "  serviceName: gossip\n  podManagementPolicy: Parallel\n  replicas:"));
         shop.kubectl("set selector service/work app=set");
         List<Pod> before = shop.awaitReady("set", 3);
@@ -251,8 +251,8 @@ class KubernetesIT {
         // The warning needs a push/pull between the two old pods. With the default interval, that can take minutes.
         UnaryOperator<String> open = manifest -> withVariable(manifest, "name: PUSH_PULL_INTERVAL, value: 2s")
                 .replaceAll(" +- name: GOSSIP_(LABEL|ENCRYPTION_KEY).*\n.*\n", "");
-        try (Namespace one = Namespace.create("one");
-                Namespace two = Namespace.create("two")) {
+        try (Namespace one = Namespace.create("one").withoutPolicies();
+                Namespace two = Namespace.create("two").withoutPolicies()) {
             one.deploy("work", "work", 2, open);
             two.deploy("other", "work", 2, open);
             one.awaitReady("work", 2);
@@ -279,9 +279,12 @@ class KubernetesIT {
     @Order(11)
     void theManifestsRunTheSampleAndTwoAgents() {
         Namespace sample = Namespace.create("sample");
-        sample.kubectl("apply -k " + Namespace.MANIFESTS);
-        Pod storefront = sample.awaitReady("storefront", 1).get(0);
+        // One after the other, since six JVMs that start together can outlast their startup probes on a busy machine.
+        sample.kubectl("apply -f " + Namespace.MANIFESTS.resolve("inventory.yaml"));
         List<Pod> inventories = sample.awaitReady("inventory", 2);
+        sample.kubectl("apply -f " + Namespace.MANIFESTS.resolve("storefront.yaml"));
+        Pod storefront = sample.awaitReady("storefront", 2).get(0);
+        sample.kubectl("apply -k " + Namespace.MANIFESTS);
         List<Pod> agents = sample.awaitReady("gossip-agent", 2);
         patiently().untilAsserted(() -> {
             assertThat(storefront.get(8080, "/api/products/milk-jug")).contains("in stock");
@@ -297,6 +300,11 @@ class KubernetesIT {
         assertThat(agents.get(0).get(7980, "/actuator/gossip")).contains("\"label\":\"sample\"");
         assertThat(shell("grep ^Uid /proc/" + storefront.pid() + "/status")).contains("10001");
         assertThat(shell("grep ' / ' /proc/" + storefront.pid() + "/mounts")).contains(" ro,");
+
+        // The autoscaler has added the second pod, and applying the manifests again has not removed it.
+        assertThat(sample.pods("inventory")).isEqualTo(inventories);
+        sample.kubectl("delete horizontalpodautoscaler --all");
+        sample.close();
     }
 
     private static String withVariable(String manifest, String fields) {

@@ -24,6 +24,8 @@ record Namespace(String name) implements AutoCloseable {
     /** For one request or command. */
     private static final Duration TIMEOUT = Duration.ofSeconds(90);
 
+    private static final Duration SCRIPT_TIMEOUT = Duration.ofMinutes(6);
+
     private static final RestClient http = httpClient();
 
     /** A pod that has an address and is not being deleted. */
@@ -39,6 +41,27 @@ record Namespace(String name) implements AutoCloseable {
 
         void post(String path) {
             http.post().uri("http://" + ip + ":8080" + path).retrieve().toBodilessEntity();
+        }
+
+        /** Whatever its status is. */
+        String health() {
+            return http.get()
+                    .uri("http://" + ip + ":8080/actuator/health")
+                    .retrieve()
+                    .onStatus(status -> true, (request, response) -> {})
+                    .body(String.class);
+        }
+
+        boolean listensOn(int port) {
+            return !shell("nsenter --net --target " + pid() + " ss -Hltn sport = " + port)
+                    .isEmpty();
+        }
+
+        /** Whether the other pod accepts or refuses a connection. A network policy makes it time out. */
+        boolean reaches(Pod other, int port) {
+            return !shell("nsenter --net --target " + pid() + " timeout 5 bash -c ': </dev/tcp/" + other.ip + "/" + port
+                            + "' 2>/dev/null; echo $?")
+                    .equals("124");
         }
 
         String log() {
@@ -60,7 +83,7 @@ record Namespace(String name) implements AutoCloseable {
         }
     }
 
-    /** Creates a namespace that admits only pods of Kubernetes' strictest standard, with the secret and the headless service. */
+    /** Creates a namespace that admits only pods of Kubernetes' strictest standard, with the secret, the headless services and the network policies. */
     static Namespace create(String name) {
         Namespace namespace = new Namespace(name);
         shell("kubectl create namespace " + name);
@@ -68,18 +91,39 @@ record Namespace(String name) implements AutoCloseable {
         // All have the same key, so that the label alone keeps them apart.
         namespace.kubectl("create secret generic gossip --from-literal=key="
                 + Base64.getEncoder().encodeToString(new byte[32]));
-        namespace.kubectl("apply -f " + MANIFESTS.resolve("gossip.yaml"));
+        namespace.kubectl("apply -f " + MANIFESTS.resolve("gossip.yaml") + " -f " + MANIFESTS.resolve("calls.yaml"));
         return namespace;
     }
 
-    /** Runs {@link WorkApplication} with the manifest of the sample's inventory, as users copy it. */
+    /** As on a cluster whose network plugin ignores them. */
+    Namespace withoutPolicies() {
+        kubectl("delete networkpolicy --all");
+        return this;
+    }
+
+    /** Starts a pod that merely has an address and labels, among them {@code app} with its name. */
+    Pod idlePod(String app, String labels) {
+        patiently().until(() -> kubectl("get serviceaccounts").contains("default"));
+        kubectl("run " + app + " --image pause:local --labels " + labels + " --override-type strategic --overrides '"
+                + """
+                {"spec": {
+                  "securityContext": {"runAsNonRoot": true, "runAsUser": 10001, "seccompProfile": {"type": "RuntimeDefault"}},
+                  "containers": [{"name": "%s", "securityContext": {"allowPrivilegeEscalation": false, "capabilities": {"drop": ["ALL"]}}}]}}'
+                """.formatted(app));
+        patiently().untilAsserted(() -> assertReady(app, 1));
+        return pods(app).get(0);
+    }
+
+    /** Runs {@link WorkApplication} with the manifest of the sample's inventory, as users copy it, but with a fixed number of pods. */
     void deploy(String app, String service, int replicas, UnaryOperator<String> change) {
         try {
             String manifest = Files.readString(MANIFESTS.resolve("inventory.yaml"))
                     .replace("[inventory]", "[" + service + "]")
                     .replace("inventory", app)
                     .replace("gossip-sample:", "work:")
-                    .replace("replicas: 2", "replicas: " + replicas);
+                    .replace("cpu: 200m", "cpu: 50m")
+                    .replaceFirst("(?s)---\napiVersion: autoscaling.*", "")
+                    .replace("  strategy:", "  replicas: " + replicas + "\n  strategy:");
             Path file = Files.writeString(Path.of("target", name + "-" + app + ".yaml"), change.apply(manifest));
             kubectl("apply -f " + file);
         } catch (IOException e) {
@@ -113,12 +157,25 @@ record Namespace(String name) implements AutoCloseable {
                         + " -o jsonpath='{range .items[*]}{.metadata.name} {.status.podIP}{\"\\n\"}{end}'")
                 .lines()
                 .map(line -> line.split(" "))
+                .filter(fields -> fields.length == 2)
                 .map(fields -> new Pod(this, fields[0], fields[1]))
                 .toList();
     }
 
     String kubectl(String arguments) {
         return shell("kubectl --namespace " + name + " " + arguments);
+    }
+
+    /** Runs commands of the manual in the root of the checkout, with this namespace as the default. */
+    String script(String commands) {
+        return run(SCRIPT_TIMEOUT, "bash", """
+                set -e
+                cd ../..
+                config=$(mktemp -p "$KUBE_WORK")
+                cp "$KUBECONFIG" "$config"
+                export KUBECONFIG=$config
+                kubectl config set-context --current --namespace %s
+                """.formatted(name) + commands);
     }
 
     @Override
@@ -136,10 +193,15 @@ record Namespace(String name) implements AutoCloseable {
         return RestClient.builder().requestFactory(requests).build();
     }
 
-    /** The command has a timeout of its own, because that of JUnit cannot interrupt a thread that reads from a process. */
     static String shell(String command) {
+        return run(TIMEOUT, "sh", command);
+    }
+
+    /** The command has a timeout of its own, because that of JUnit cannot interrupt a thread that reads from a process. */
+    private static String run(Duration timeout, String shell, String command) {
         try {
-            Process process = new ProcessBuilder("timeout", "--verbose", TIMEOUT.toSeconds() + "s", "sh", "-c", command)
+            Process process = new ProcessBuilder(
+                            "timeout", "--verbose", timeout.toSeconds() + "s", shell, "-c", command)
                     .redirectErrorStream(true)
                     .start();
             String output = new String(process.getInputStream().readAllBytes(), UTF_8).strip();
