@@ -11,6 +11,7 @@ import io.gossip.spring.boot.event.GossipQueryHandler;
 import io.gossip.spring.boot.event.GossipSubscriptions;
 import io.gossip.spring.boot.internal.EmergencyFile;
 import io.gossip.spring.boot.internal.MisspelledProperties;
+import io.gossip.spring.boot.internal.GatedReadiness;
 import io.gossip.spring.boot.internal.NodeKeeper;
 import io.gossip.spring.boot.internal.SpareLists;
 import io.gossip.transport.AddressLookup;
@@ -22,10 +23,12 @@ import java.net.InetAddress;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
+import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.BeanFactoryInitializer;
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.annotation.Qualifier;
+import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
@@ -33,6 +36,8 @@ import org.springframework.boot.context.properties.ConfigurationPropertiesBindHa
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.boot.health.application.ReadinessStateHealthIndicator;
+import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.boot.ssl.SslBundles;
 import org.springframework.cloud.commons.util.InetUtils;
 import org.springframework.context.ApplicationEventPublisher;
@@ -226,6 +231,29 @@ public final class GossipAutoConfiguration {
     NodeConnection gossipNodeConnection(
             GossipNode node, GossipProperties properties, EmergencyFile emergency, NodeKeeper keeper) {
         return new NodeConnection(node, properties, emergency, keeper);
+    }
+
+    /** Not conditional on {@code gossip.ready-members}, which an application that was processed ahead of time gets later. */
+    @Configuration(proxyBeanMethods = false)
+    @ConditionalOnClass(ReadinessStateHealthIndicator.class)
+    static class ReadyMembers {
+
+        @Bean
+        static BeanPostProcessor gossipReadyMembers(BeanFactory beans) {
+            return new BeanPostProcessor() {
+                @Override
+                public Object postProcessAfterInitialization(Object bean, String beanName) {
+                    if (!beanName.equals("readinessStateHealthIndicator") || !(bean instanceof HealthIndicator own)) {
+                        return bean;
+                    }
+                    String name = beans.getBean(GossipProperties.class).readyMembers();
+                    return name == null
+                            ? bean
+                            : GatedReadiness.of(
+                                    own, name, beans.getBean(NodeSettings.class).seeds(), beans);
+                }
+            };
+        }
     }
 
     /**

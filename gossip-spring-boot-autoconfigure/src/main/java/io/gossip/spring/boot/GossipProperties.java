@@ -66,6 +66,8 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  *     without a label.
  * @param emergencyFile File that normally does not exist. While it exists, its lists of instances replace those of the cluster,
  *     and it can stop the node.
+ * @param readyMembers DNS name that lists the members that are ready, such as a headless service. A starting instance passes
+ *     its readiness probe once it is in one cluster with most of them, or there are none. By default it does not wait.
  */
 @ConfigurationProperties("gossip")
 public record GossipProperties(
@@ -94,7 +96,8 @@ public record GossipProperties(
         @DefaultValue("false") boolean failFast,
         @Nullable List<String> allowedNetworks,
         @Nullable String acceptedLabel,
-        @Nullable String emergencyFile) {
+        @Nullable String emergencyFile,
+        @Nullable String readyMembers) {
 
     /** Blanks, including the invisible characters in text copied from web pages, and quotes. */
     private static final Pattern AROUND = Pattern.compile("^[\\s\\p{Z}\\p{Cf}\"']+|[\\s\\p{Z}\\p{Cf}\"']+$");
@@ -128,6 +131,7 @@ public record GossipProperties(
      * @param allowedNetworks see above
      * @param acceptedLabel see above
      * @param emergencyFile see above
+     * @param readyMembers see above
      */
     @ConstructorBinding
     public GossipProperties {
@@ -143,10 +147,11 @@ public record GossipProperties(
         allowedNetworks = allowedNetworks == null || texts(allowedNetworks).isEmpty() ? null : texts(allowedNetworks);
         acceptedLabel = textOrNull(acceptedLabel);
         emergencyFile = textOrNull(emergencyFile);
+        readyMembers = textOrNull(readyMembers);
     }
 
     /**
-     * Settings of a node without an emergency file. Kept for compatibility.
+     * Settings of a node without an emergency file, whose readiness does not wait for the cluster. Kept for compatibility.
      *
      * @param enabled see above
      * @param nodeName see above
@@ -226,6 +231,7 @@ public record GossipProperties(
                 failFast,
                 allowedNetworks,
                 acceptedLabel,
+                null,
                 null);
     }
 
