@@ -20,8 +20,6 @@ import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.MessageDigest;
-import java.security.PrivateKey;
-import java.security.Signature;
 import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
@@ -89,7 +87,7 @@ public final class CertificateIdentities implements Identities, ChainedProofs {
                 return new Own(
                         credentials,
                         CertifiedKey.encode(credentials.chain(), credentials.authorities()),
-                        sign(credentials.key(), new byte[1]).length,
+                        sign(credentials, new byte[1]).length,
                         !CertifiedKey.isIssuedDirectly(credentials.certificate(), credentials.authorities()));
             } catch (GeneralSecurityException e) {
                 throw new ConfigurationException(PROPERTY, "unusable: " + e.getMessage(), "a key that can sign");
@@ -221,7 +219,7 @@ public final class CertificateIdentities implements Identities, ChainedProofs {
         offered = services(announcement);
         warnIfNotCovered(author.credentials.certificate(), announcement);
         try {
-            byte[] signature = sign(author.credentials.key(), signed(labels.get(0), announcement));
+            byte[] signature = sign(author.credentials, signed(labels.get(0), announcement));
             return Bytes.of(ByteBuffer.allocate(Short.BYTES + author.chain.length() + signature.length)
                     .putShort((short) author.chain.length())
                     .put(author.chain.asBuffer())
@@ -275,12 +273,9 @@ public final class CertificateIdentities implements Identities, ChainedProofs {
         }
         try {
             CertifiedKey author = validated(chain);
-            Signature signature = signature(author.key().getAlgorithm());
-            signature.initVerify(author.key());
-            byte[] signed = Arrays.copyOfRange(proof.toArray(), Short.BYTES + chain.length(), proof.length());
+            byte[] signature = Arrays.copyOfRange(proof.toArray(), Short.BYTES + chain.length(), proof.length());
             for (String label : labels) {
-                signature.update(signed(label, announcement));
-                if (signature.verify(signed)) {
+                if (Signatures.verify(author.key(), signed(label, announcement), signature)) {
                     return objection(author.names(), announcement);
                 }
             }
@@ -340,32 +335,8 @@ public final class CertificateIdentities implements Identities, ChainedProofs {
         return key;
     }
 
-    private static byte[] sign(PrivateKey key, byte[] content) throws GeneralSecurityException {
-        Signature signature = signature(key.getAlgorithm());
-        signature.initSign(key);
-        signature.update(content);
-        return signature.sign();
-    }
-
-    /** Whether a signature with the key can be verified with the certificate. */
-    static boolean belongTogether(PrivateKey key, X509Certificate certificate) throws GeneralSecurityException {
-        byte[] signed = sign(key, new byte[1]); // JDK 17 rejects an EdDSA signature over nothing
-        if (!certificate.getPublicKey().getAlgorithm().equals(key.getAlgorithm())) {
-            return false;
-        }
-        Signature verifying = signature(key.getAlgorithm());
-        verifying.initVerify(certificate.getPublicKey());
-        verifying.update((byte) 0);
-        return verifying.verify(signed);
-    }
-
-    private static Signature signature(String keyAlgorithm) throws GeneralSecurityException {
-        return Signature.getInstance(
-                switch (keyAlgorithm) {
-                    case "EC" -> "SHA256withECDSAinP1363Format";
-                    case "RSA" -> "SHA256withRSA";
-                    default -> keyAlgorithm;
-                });
+    private static byte[] sign(KeyMaterial author, byte[] content) throws GeneralSecurityException {
+        return Signatures.sign(author.key(), author.certificate().getPublicKey(), content);
     }
 
     /** Everything that a node announces, preceded by the label: a node may have the same name in another cluster. */

@@ -74,7 +74,7 @@ public final class KeyMaterial {
                         "the key alias '" + chosen + "'",
                         "one with the alias of a private key: " + chains(own).keySet());
             }
-            if (!CertificateIdentities.belongTogether(key, chain.get(0))) {
+            if (!Signatures.belongTogether(key, chain.get(0).getPublicKey())) {
                 throw new ConfigurationException(
                         PROPERTY, "a private key for another certificate", "the key of the certificate");
             }
