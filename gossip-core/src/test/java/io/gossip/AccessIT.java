@@ -171,6 +171,31 @@ class AccessIT {
 
     @Tag("slow")
     @Test
+    void replacingTheAuthorityLocksOutAStolenCertificateWithoutARestart() {
+        Issuer next = Issuer.root("next", BEFORE, LATER);
+        Issuer stolen = ROOT.node("member", BEFORE, LATER);
+        Issuer renewed = next.node("member", BEFORE, LATER);
+        AtomicReference<Credentials> ofMembers = new AtomicReference<>(stolen.credentials());
+        Credentials ofThief = stolen.credentials(ROOT.certificate(), next.certificate());
+        UnaryOperator<GossipBuilder> thief = builder -> builder.credentials(ofThief);
+        GossipNode first = start("first", builder -> builder.credentials(ofMembers::get));
+        GossipNode second = start("second", builder -> builder.credentials(ofMembers::get), first);
+        GossipNode visitor = start("visitor", thief, first);
+        awaitMembers(3);
+
+        for (Issuer own : List.of(stolen, renewed)) {
+            ofMembers.set(own.credentials(ROOT.certificate(), next.certificate()));
+            assertCanDoEverything(visitor, thief, first);
+        }
+        ofMembers.set(renewed.credentials());
+
+        await().atMost(MINUTE.multipliedBy(2))
+                .until(() -> abilities(visitor, thief, first).isEmpty());
+        assertThat(isMember("second", first) && isMember("first", second)).isTrue();
+    }
+
+    @Tag("slow")
+    @Test
     void resumedSessionGetsNoKeysOnceTheChainHasExpired() throws Exception {
         GossipNode member = start("first", builder -> with(Secret.CERTIFICATE, builder));
         Instant until = Instant.now().plus(SHORT_LIFE);

@@ -267,6 +267,19 @@ class CertifiedNodeIT {
                 .start());
     }
 
+    /** A weakness that {@code SECURITY.md} admits. */
+    @Test
+    void aLookUpBelievesItsSeedEvenIfNamesAreVerified() {
+        GossipNode web = start(local("web-1").tag("service", "billing").tag("port", "8080"), "web");
+
+        assertThat(verified("shop-1")
+                        .seeds(address(web))
+                        .credentials(AUTHORITY.issue("shop").credentials())
+                        .lookup("billing")
+                        .services())
+                .containsExactly("billing");
+    }
+
     private static GossipBuilder verified(String name) {
         return local(name).certifiedNames(CertifiedNames.VERIFIED);
     }

@@ -32,6 +32,8 @@ public final class ClusterKeys {
      * the first step that any member has not done, also if it has failed: it would be locked out when it returns. Nodes with the old and
      * those with the new key still understand each other then.
      *
+     * <p>This does not lock out someone who has the old key: the new key travels under the old one.
+     *
      * @param key 16, 24 or 32 bytes
      * @return completes with the result of the last step
      */

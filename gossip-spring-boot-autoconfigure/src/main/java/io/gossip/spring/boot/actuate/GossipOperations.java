@@ -61,7 +61,7 @@ final class GossipOperations {
         STATUS("status", "node"),
         /** Sets the weight of the service of this application. */
         WEIGHT("weight", "node"),
-        /** Replaces the encryption key of the cluster. */
+        /** Replaces the encryption key of the cluster. Whoever has the old key can read the new one. */
         ROTATE_KEYS("key");
 
         @SuppressWarnings("ImmutableEnumChecker") // the list is unmodifiable
