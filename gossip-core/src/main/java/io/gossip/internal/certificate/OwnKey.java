@@ -4,6 +4,7 @@ import java.net.Socket;
 import java.security.Principal;
 import java.security.PrivateKey;
 import java.security.cert.X509Certificate;
+import java.security.interfaces.ECKey;
 import java.util.Arrays;
 import java.util.List;
 import javax.net.ssl.SSLEngine;
@@ -28,10 +29,19 @@ final class OwnKey extends X509ExtendedKeyManager {
         this.chain = chain;
     }
 
-    /** A type such as {@code EC_RSA} also names the key of the authority. */
+    /**
+     * A type such as {@code EC_RSA} also names the key of the authority. Bouncy Castle's TLS names the curve, as in
+     * {@code EC/secp256r1}.
+     */
     private @Nullable String aliasFor(String... keyTypes) {
         String own = key.getAlgorithm();
-        return Arrays.stream(keyTypes).anyMatch(type -> type.equals(own) || type.startsWith(own + "_")) ? ALIAS : null;
+        String withCurve = chain.get(0).getPublicKey() instanceof ECKey elliptic
+                ? "EC/secp" + elliptic.getParams().getOrder().bitLength() + "r1"
+                : own;
+        return Arrays.stream(keyTypes)
+                        .anyMatch(type -> type.equals(own) || type.equals(withCurve) || type.startsWith(own + "_"))
+                ? ALIAS
+                : null;
     }
 
     @Override
