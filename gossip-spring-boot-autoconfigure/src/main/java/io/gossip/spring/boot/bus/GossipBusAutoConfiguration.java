@@ -1,10 +1,13 @@
 package io.gossip.spring.boot.bus;
 
+import io.gossip.CertifiedNames;
 import io.gossip.GossipNode;
 import io.gossip.serf.Serf;
 import io.gossip.spring.boot.GossipAutoConfiguration;
+import io.gossip.spring.boot.GossipProperties;
 import io.gossip.spring.boot.internal.SpringTests;
-import org.springframework.beans.factory.BeanFactory;
+import org.slf4j.LoggerFactory;
+import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.annotation.Qualifier;
 import org.springframework.boot.LazyInitializationExcludeFilter;
@@ -18,6 +21,8 @@ import org.springframework.cloud.bus.BusProperties;
 import org.springframework.cloud.bus.BusStreamAutoConfiguration;
 import org.springframework.cloud.bus.ConditionalOnBusEnabled;
 import org.springframework.cloud.bus.endpoint.AbstractBusEndpoint;
+import org.springframework.cloud.bus.event.EnvironmentChangeListener;
+import org.springframework.cloud.bus.event.ShutdownListener;
 import org.springframework.context.annotation.Bean;
 import org.springframework.messaging.converter.MessageConverter;
 import tools.jackson.databind.json.JsonMapper;
@@ -38,7 +43,16 @@ public final class GossipBusAutoConfiguration {
             ObjectProvider<JsonMapper> mapper,
             @Qualifier("busJsonConverter") MessageConverter converter,
             BusConsumer consumer,
-            BeanFactory beans) {
+            GossipProperties gossip,
+            ListableBeanFactory beans) {
+        if (gossip.ssl().names() == CertifiedNames.VERIFIED) {
+            warnOfListener(
+                    beans,
+                    EnvironmentChangeListener.class,
+                    "env",
+                    "change the properties of this application, and so take its calls to any service");
+            warnOfListener(beans, ShutdownListener.class, "shutdown", "stop this application");
+        }
         // The node of a test has no sockets unless the test asks for them, so only its virtual members can reach it.
         boolean test = SpringTests.isTest(beans);
         return new GossipBusBridge(
@@ -47,6 +61,18 @@ public final class GossipBusAutoConfiguration {
                 new BusJson(mapper.getIfAvailable(JsonMapper::shared), converter),
                 consumer,
                 () -> serf.encrypted() || (test && !node.isConnected()));
+    }
+
+    /** Verified names promise protection from a compromised member, but an event has no proven sender. */
+    private static void warnOfListener(ListableBeanFactory beans, Class<?> listener, String name, String effect) {
+        if (beans.getBeanNamesForType(listener, true, false).length > 0) {
+            LoggerFactory.getLogger(GossipBusAutoConfiguration.class)
+                    .warn(
+                            "Although names are verified, any member can {} through Spring Cloud Bus."
+                                    + " Set spring.cloud.bus.{}.enabled=false to prevent that",
+                            effect,
+                            name);
+        }
     }
 
     /**

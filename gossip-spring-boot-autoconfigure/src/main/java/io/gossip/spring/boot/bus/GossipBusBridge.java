@@ -3,6 +3,7 @@ package io.gossip.spring.boot.bus;
 import io.gossip.runtime.LogLimiter;
 import io.gossip.serf.Serf;
 import io.gossip.spring.boot.event.GossipUserEvent;
+import java.time.Duration;
 import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -31,6 +32,13 @@ final class GossipBusBridge implements BusBridge, DisposableBean {
     private static final String UNREADABLE = "Ignored an event of Spring Cloud Bus that cannot be read."
             + " Its sender may have a Jackson naming strategy of its own, or another version of the event's class";
 
+    private static final Duration CLOCKS_DIFFER = Duration.ofMinutes(5);
+
+    private static final String OLD = "Ignored an event of Spring Cloud Bus that is dated more than "
+            + CLOCKS_DIFFER.toMinutes() + " minutes before the start of this application."
+            + " It is a repetition of an old one, or the clock of its sender or of this machine is wrong";
+
+    private final Serf serf;
     private final BusSender sender;
     private final String destination;
     private final BusJson json;
@@ -47,6 +55,7 @@ final class GossipBusBridge implements BusBridge, DisposableBean {
      * @param isProtected whether strangers cannot send events to the node
      */
     GossipBusBridge(Serf serf, String destination, BusJson json, BusConsumer consumer, BooleanSupplier isProtected) {
+        this.serf = serf;
         this.sender = new BusSender(serf, destination);
         this.destination = destination;
         this.json = json;
@@ -93,6 +102,11 @@ final class GossipBusBridge implements BusBridge, DisposableBean {
         } else if (received instanceof ShutdownRemoteApplicationEvent && BusJson.predates(payload, startMillis)) {
             // An application with a snapshot file receives the events that were sent while it was down.
             log.info("Ignored a request to shut down, because it was sent before this application started");
+        } else if (serf.config().snapshotFile() == null
+                && BusJson.predates(payload, startMillis - CLOCKS_DIFFER.toMillis())) {
+            // A cluster that has restarted does not know that it has had this event. A snapshot file knows, and
+            // promises the missed ones.
+            limiter.log("old", "", more -> log.warn("{} ({} more like this)", OLD, more));
         } else {
             consumer.accept(received);
         }

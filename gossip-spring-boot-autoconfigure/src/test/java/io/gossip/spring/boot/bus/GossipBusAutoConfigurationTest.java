@@ -12,24 +12,34 @@ import io.gossip.runtime.Subscription;
 import io.gossip.serf.Serf;
 import io.gossip.serf.UserEvent;
 import io.gossip.spring.boot.GossipAutoConfiguration;
+import io.gossip.spring.boot.LoggedWarnings;
+import io.gossip.testing.Authority;
 import io.gossip.wire.Bytes;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.slf4j.LoggerFactory;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
+import org.springframework.boot.autoconfigure.ssl.SslAutoConfiguration;
 import org.springframework.boot.context.annotation.Configurations;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.cloud.bus.BusAutoConfiguration;
 import org.springframework.cloud.bus.BusBridge;
+import org.springframework.cloud.bus.BusShutdownAutoConfiguration;
 import org.springframework.cloud.bus.BusStreamAutoConfiguration;
 import org.springframework.cloud.bus.PathServiceMatcherAutoConfiguration;
 import org.springframework.cloud.bus.event.EnvironmentChangeRemoteApplicationEvent;
 import org.springframework.cloud.bus.event.RemoteApplicationEvent;
 import org.springframework.cloud.bus.event.ShutdownRemoteApplicationEvent;
 import org.springframework.cloud.bus.jackson.BusJacksonAutoConfiguration;
+import org.springframework.cloud.context.environment.EnvironmentManager;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.ApplicationListener;
 
@@ -145,6 +155,64 @@ class GossipBusAutoConfigurationTest {
         });
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void anEventFromLongBeforeTheStartIsIgnoredUnlessASnapshotFilePromisesIt(boolean snapshot, @TempDir Path folder) {
+        long now = System.currentTimeMillis();
+        runner.withPropertyValues(
+                        "spring.cloud.bus.ack.enabled=false",
+                        "gossip.snapshot-file=" + (snapshot ? folder.resolve("snapshot") : ""))
+                .run(context -> {
+                    for (int minutes : new int[] {6, 1}) {
+                        send(context, """
+                                {"type":"RefreshRemoteApplicationEvent","originService":"%d","destinationService":"**",\
+                                "timestamp":%d}""".formatted(minutes, now - minutes * 60_000L));
+                    }
+
+                    await().untilAsserted(() -> assertThat(context.getBean(Received.class).events)
+                            .extracting(RemoteApplicationEvent::getOriginService)
+                            .isEqualTo(snapshot ? List.of("6", "1") : List.of("1")));
+                });
+    }
+
+    @ParameterizedTest
+    @CsvSource({"verified, true, true", "verified, false, false", "proven, true, false"})
+    void verifiedNamesDoNotProtectTheEnvironmentSoTheStartNamesTheSwitches(
+            String names, boolean listens, boolean warns) {
+        Authority authority = new Authority("cluster");
+        Authority.Identity own = authority.issue("shop");
+        String bundle = "spring.ssl.bundle.pem.cluster.";
+        ApplicationContextRunner certified = unencrypted
+                .withConfiguration(
+                        AutoConfigurations.of(SslAutoConfiguration.class, BusShutdownAutoConfiguration.class))
+                .withBean(EnvironmentManager.class)
+                .withPropertyValues(
+                        "gossip.node-name=shop",
+                        "gossip.ssl.bundle=cluster",
+                        "gossip.ssl.names=" + names,
+                        bundle + "keystore.certificate=" + own.certificatePem(),
+                        bundle + "keystore.private-key=" + own.keyPem(),
+                        bundle + "truststore.certificate=" + authority.pem(),
+                        "spring.cloud.bus.env.enabled=" + listens,
+                        "spring.cloud.bus.shutdown.enabled=" + listens);
+
+        String warnings = LoggedWarnings.of(
+                GossipBusAutoConfiguration.class,
+                () -> certified.run(context -> {
+                    send(context, """
+                    {"type":"EnvironmentChangeRemoteApplicationEvent","originService":"billing:1","destinationService":"**",\
+                    "values":{"billing.url":"elsewhere"}}""");
+                    send(context, "RefreshRemoteApplicationEvent", "**");
+
+                    await().until(() -> received(context).contains("RefreshRemoteApplicationEvent"));
+                    assertThat(context.getEnvironment().containsProperty("billing.url"))
+                            .isEqualTo(listens);
+                }));
+
+        assertThat(warnings.contains("spring.cloud.bus.env.enabled=false")).isEqualTo(warns);
+        assertThat(warnings.contains("spring.cloud.bus.shutdown.enabled=false")).isEqualTo(warns);
+    }
+
     @Test
     void anEventThatIsTooLargeIsRejectedWithTheReason() {
         runner.run(context -> assertThatThrownBy(() -> context.publishEvent(change("shop:1", "x".repeat(1400))))
@@ -190,7 +258,10 @@ class GossipBusAutoConfigurationTest {
     }
 
     private static void send(ApplicationContext context, String type, String destination) {
-        String json = EVENT.formatted(type, destination);
+        send(context, EVENT.formatted(type, destination));
+    }
+
+    private static void send(ApplicationContext context, String json) {
         context.getBean(Serf.class)
                 .sendEvent("springCloudBus", Bytes.of(json.getBytes(StandardCharsets.UTF_8)))
                 .join();
