@@ -1,5 +1,6 @@
 package io.gossip.spring.boot;
 
+import io.gossip.CertifiedNames;
 import io.gossip.Gossip;
 import io.gossip.GossipBuilder;
 import io.gossip.GossipNode;
@@ -82,6 +83,14 @@ public final class GossipAutoConfiguration {
     @Bean
     NodeSettings gossipNodeSettings(GossipProperties properties, Environment environment) {
         UnknownProperties.check(environment, properties);
+        if (properties.ssl().names() == CertifiedNames.VERIFIED
+                && "true".equalsIgnoreCase(environment.getProperty("spring.cloud.config.discovery.enabled"))) {
+            LoggerFactory.getLogger(GossipAutoConfiguration.class)
+                    .warn(
+                            "Although names are verified, any of the seeds can name another config server, because a look-up"
+                                    + " before the start believes them. Unless you trust all seeds, set"
+                                    + " spring.cloud.config.discovery.enabled=false and spring.cloud.config.uri");
+        }
         return NodeSettings.of(properties, environment.getProperty("spring.cloud.loadbalancer.zone"));
     }
 

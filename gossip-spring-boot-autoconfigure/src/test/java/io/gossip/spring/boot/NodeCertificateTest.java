@@ -256,6 +256,25 @@ class NodeCertificateTest {
                 .run(context -> assertThat(context).getFailure().rootCause().hasMessageContaining("a readable bundle"));
     }
 
+    @Test
+    void verifiedNamesDoNotProtectTheLookUpOfTheConfigServerSoTheStartNamesTheSwitch() throws IOException {
+        write(AUTHORITY);
+        for (boolean discovery : List.of(true, false)) {
+            String warnings = LoggedWarnings.of(
+                    GossipAutoConfiguration.class,
+                    () -> bundle("file:" + directory + "/")
+                            .withPropertyValues(
+                                    "gossip.seeds=",
+                                    "gossip.node-name=node",
+                                    "gossip.ssl.names=verified",
+                                    "spring.cloud.config.discovery.enabled=" + discovery)
+                            .run(context -> assertThat(context).hasNotFailed()));
+
+            assertThat(warnings.contains("spring.cloud.config.discovery.enabled=false"))
+                    .isEqualTo(discovery);
+        }
+    }
+
     private ApplicationContextRunner bundle(String folder) {
         return runner.withPropertyValues(
                 "spring.ssl.bundle.pem.cluster.keystore.certificate=" + folder + "node.pem",
