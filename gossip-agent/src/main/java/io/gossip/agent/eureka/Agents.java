@@ -15,9 +15,11 @@ import org.slf4j.LoggerFactory;
 /** Exchanges leases with the other agents, through the list that each offers to all members. Not thread-safe. */
 final class Agents {
 
+    private static final String AGENT = "gossip-agent";
+
     /** In the list of an agent that has warmed up, so that it arrives together with the leases. */
     private static final ProxiedInstance COMPLETE =
-            new ProxiedInstance("gossip-agent", "eureka", "localhost", "", 0, false, "COMPLETE", 0, Map.of(), Map.of());
+            new ProxiedInstance(AGENT, "eureka", "localhost", "", 0, false, "COMPLETE", 0, Map.of(), Map.of());
 
     private final Supplier<String> self;
     private final Offers offers;
@@ -36,7 +38,7 @@ final class Agents {
         Map<ProxiedInstance, Optional<Lease>> now = new HashMap<>();
         Map<String, List<Lease>> others = new HashMap<>();
         offers.cluster().byMember().forEach((agent, list) -> {
-            if (!agent.equals(self.get())) {
+            if (!agent.equals(self.get()) && maySendLeases(agent, list)) {
                 others.put(
                         agent,
                         list.stream()
@@ -47,6 +49,23 @@ final class Agents {
         decoded = now;
         leases.merge(others);
         return now.containsKey(COMPLETE);
+    }
+
+    /**
+     * Verified names cover a lease's service, but Eureka clients also find it by its application and by further names. So any member could
+     * take their calls to any service.
+     */
+    private boolean maySendLeases(String member, List<ProxiedInstance> list) {
+        if (offers.isCertifiedAs(member, AGENT)) {
+            return true;
+        }
+        if (list.stream().anyMatch(proxied -> proxied.notes().containsKey(Lease.EUREKA))) {
+            complaints.warn(
+                    "sender",
+                    "Ignoring the Eureka registrations of " + Printable.of(member)
+                            + ", because its certificate does not name " + AGENT);
+        }
+        return false;
     }
 
     private Optional<Lease> decode(ProxiedInstance proxied) {

@@ -6,6 +6,7 @@ import io.gossip.discovery.internal.ProxiedInstances;
 import io.gossip.runtime.Printable;
 import io.gossip.serf.MemberStatus;
 import io.gossip.serf.Serf;
+import io.gossip.serf.internal.Attached;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.HashSet;
@@ -39,6 +40,16 @@ public final class Offers {
 
     public ProxiedInstances cluster() {
         return cluster;
+    }
+
+    /** Whether the certificate of a member that offers instances has a name. Any member passes if names are not verified. */
+    public boolean isCertifiedAs(String member, String name) {
+        Attached attached = serf.attachments().current().instances().find(member);
+        if (attached == null) {
+            return false;
+        }
+        Set<String> names = attached.certifiedNames();
+        return names == null || names.contains(name);
     }
 
     /** Offers the list if this part has changed, or if the last offer has failed, and returns whether it did. */

@@ -6,12 +6,17 @@ import static io.gossip.agent.eureka.TestAgent.patiently;
 import static io.gossip.agent.eureka.TestAgent.started;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gossip.CertifiedNames;
+import io.gossip.Credentials;
+import io.gossip.GossipBuilder;
 import io.gossip.GossipNode;
 import io.gossip.agent.internal.Offers;
 import io.gossip.discovery.ServiceInstance;
+import io.gossip.testing.Authority;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -80,6 +85,30 @@ class StandInIT {
             second.send("DELETE", "apps/other/one");
             patiently().until(() -> first.ids().size() == 1);
             awaitPorts(8080);
+        }
+    }
+
+    @Test
+    void withVerifiedNamesAnApplicationCannotRegisterItselfUnderAnotherServiceThroughTheCluster() throws Exception {
+        Authority authority = new Authority("cluster");
+        Credentials ofAgents = authority
+                .issueFor(Authority.newKeys("EC", 256), "gossip-agent", "billing", "web")
+                .credentials();
+        UnaryOperator<GossipBuilder> verified = builder -> builder.certifiedNames(CertifiedNames.VERIFIED);
+        try (TestAgent agent = started(verified.apply(node("gossip-agent-1")).credentials(ofAgents));
+                TestAgent second = started(
+                        verified.apply(node("gossip-agent-2", agent.node)).credentials(ofAgents));
+                GossipNode web = verified.apply(node("web", agent.node))
+                        .credentials(authority.issue("web").credentials())
+                        .start()) {
+            Instance posing = InstanceReader.read(json("posing").put("vipAddress", "web,billing"));
+            new Offers(web)
+                    .replace(Offers.Part.LEASES, List.of(new Lease(posing, 1, "web", Lease.State.LASTING).toProxied()));
+            patiently().until(() -> !agent.node.catalog().instances("web").isEmpty());
+            second.register(json("genuine"));
+
+            patiently().until(() -> agent.ids().contains("genuine"));
+            assertThat(agent.ids()).containsExactly("genuine");
         }
     }
 
