@@ -57,6 +57,7 @@ record AgentProperties(
             EXPORT + "address",
             EXPORT + "ssl-bundle",
             EXPORT + "password",
+            EXPORT + "accepted-password",
             EXPORT + "gateways.<service>",
             IMPORT + "urls",
             IMPORT + "services",

@@ -60,7 +60,7 @@ final class ExportServer implements SmartLifecycle {
         factory.setAddress(settings.address());
         factory.setSsl(ssl());
         factory.setSslBundles(bundles);
-        ExportServlet servlet = new ExportServlet(settings.password(), refused);
+        ExportServlet servlet = new ExportServlet(settings.passwords(), refused);
         if (settings.password() == null) {
             servlet.trust(bundles.getBundle(settings.bundle()));
             bundles.addBundleUpdateHandler(settings.bundle(), servlet::trust);

@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CountDownLatch;
@@ -33,6 +34,9 @@ import tools.jackson.databind.json.JsonMapper;
 final class ExportServlet extends HttpServlet {
 
     static final String PATH = "/v1/services";
+
+    /** For load balancers, which have no password. A partial list counts as healthy, because importers need it too. */
+    static final String HEALTH = "/v1/health";
 
     static final Duration LONGEST_WAIT = Duration.ofSeconds(3);
 
@@ -58,15 +62,15 @@ final class ExportServlet extends HttpServlet {
         }
     }
 
-    private final @Nullable String password;
+    private final List<String> passwords;
     private final Counter refused;
     private final Complaints complaints = new Complaints(LoggerFactory.getLogger(ExportServlet.class));
     private volatile Version current = new Version(null);
     private volatile @Nullable X509TrustManager importers;
 
-    /** @param password null if importers need a certificate that is {@linkplain #trust trusted} */
-    ExportServlet(@Nullable String password, Counter refused) {
-        this.password = password;
+    /** @param passwords none if importers need a certificate that is {@linkplain #trust trusted} */
+    ExportServlet(List<String> passwords, Counter refused) {
+        this.passwords = passwords;
         this.refused = refused;
     }
 
@@ -96,11 +100,17 @@ final class ExportServlet extends HttpServlet {
 
     @Override
     protected void service(HttpServletRequest request, HttpServletResponse response) throws IOException {
-        if (password != null && !Http.hasPassword(request.getHeader(HttpHeaders.AUTHORIZATION), password)) {
+        String authorization = request.getHeader(HttpHeaders.AUTHORIZATION);
+        if (request.getRequestURI().equals(HEALTH)) {
+            response.setHeader(HttpHeaders.CACHE_CONTROL, "no-store");
+            response.setStatus(
+                    current.view == null ? HttpServletResponse.SC_SERVICE_UNAVAILABLE : HttpServletResponse.SC_OK);
+        } else if (!passwords.isEmpty()
+                && passwords.stream().noneMatch(password -> Http.hasPassword(authorization, password))) {
             refuse(request, "the password is missing or wrong");
             response.setHeader(HttpHeaders.WWW_AUTHENTICATE, "Basic realm=\"Gossip\"");
             response.setStatus(HttpServletResponse.SC_UNAUTHORIZED);
-        } else if (password == null && !hasTrustedCertificate(request)) {
+        } else if (passwords.isEmpty() && !hasTrustedCertificate(request)) {
             refuse(request, "its certificate has expired, or is no longer trusted");
             response.setStatus(HttpServletResponse.SC_FORBIDDEN);
         } else if (!request.getMethod().equals("GET")

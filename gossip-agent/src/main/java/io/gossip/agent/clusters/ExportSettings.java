@@ -9,6 +9,8 @@ import java.net.UnknownHostException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
@@ -19,6 +21,7 @@ import org.springframework.boot.context.properties.bind.Binder;
  * @param gateways by the names in {@code services}
  * @param address null for all addresses
  * @param password null if importers need a client certificate instead
+ * @param acceptedPassword a second one, while the importers change to another password; or null
  */
 record ExportSettings(
         List<String> services,
@@ -26,7 +29,8 @@ record ExportSettings(
         @Nullable InetAddress address,
         int port,
         String bundle,
-        @Nullable String password) {
+        @Nullable String password,
+        @Nullable String acceptedPassword) {
 
     static final String PREFIX = "gossip.agent.export.";
 
@@ -45,13 +49,25 @@ record ExportSettings(
                     "missing",
                     "the name of an SSL bundle, because services are exported over TLS");
         }
+        String password = Values.password(binder, PREFIX + "password");
+        String accepted = Values.password(binder, PREFIX + "accepted-password");
+        if (password == null && accepted != null) {
+            throw new ConfigurationException(
+                    PREFIX + "accepted-password", "set", "absent, unless " + PREFIX + "password is set");
+        }
         return new ExportSettings(
                 services,
                 gateways(binder, services),
                 address(Values.text(binder, PREFIX + "address")),
                 port(Values.text(binder, PREFIX + "port")),
                 bundle,
-                Values.password(binder, PREFIX + "password"));
+                password,
+                accepted);
+    }
+
+    /** Empty if importers need a client certificate. */
+    List<String> passwords() {
+        return Stream.of(password, acceptedPassword).filter(Objects::nonNull).toList();
     }
 
     private static Map<String, URI> gateways(Binder binder, List<String> services) {
@@ -98,7 +114,7 @@ record ExportSettings(
         return text.isEmpty() ? DEFAULT_PORT : Integer.parseInt(text);
     }
 
-    /** Leaves out the password. */
+    /** Leaves out the passwords. */
     @Override
     public String toString() {
         return "ExportSettings" + services;

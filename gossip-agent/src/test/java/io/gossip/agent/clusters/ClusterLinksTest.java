@@ -48,6 +48,15 @@ class ClusterLinksTest {
                 .doesNotContain("secret");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"ACCEPTED_PASSWORD", "ACCEPTEDPASSWORD"})
+    void aVariableSuppliesTheSecondPassword(String variable) {
+        set("export.services=billing;export.ssl-bundle=b");
+        variables(Map.of("GOSSIP_AGENT_EXPORT_PASSWORD", "new", "GOSSIP_AGENT_EXPORT_" + variable, "old"));
+
+        assertThat(ExportSettings.of(binder()).passwords()).containsExactly("new", "old");
+    }
+
     @Test
     void aPlaceholderSuppliesThePassword() {
         set("export.services=billing;export.ssl-bundle=b;export.password=${EXPORT_PASSWORD}");
@@ -126,6 +135,8 @@ class ClusterLinksTest {
             export.ssl-bundle=                                  | export.ssl-bundle
             export.port=70000                                   | export.port
             export.password=                                    | export.password
+            export.accepted-password=secret                     | export.accepted-password
+            export.password=secret;export.accepted-password=    | export.accepted-password
             export.password=${UNSET}                            | export.password
             export.password=secret-${UNSET}                     | export.password
             export.gateways.stock=https://gate                  | export.gateways.stock

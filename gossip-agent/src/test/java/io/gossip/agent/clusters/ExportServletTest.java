@@ -19,7 +19,8 @@ class ExportServletTest {
     private static final String JSON =
             "{\"billing\":[{\"id\":\"a\",\"host\":\"h\",\"port\":80,\"secure\":false,\"metadata\":{}}]}";
 
-    private final ExportServlet servlet = new ExportServlet("sesame", new SimpleMeterRegistry().counter("refused"));
+    private final ExportServlet servlet =
+            new ExportServlet(List.of("sesame", "old"), new SimpleMeterRegistry().counter("refused"));
 
     @Test
     void aPartialExportHasNeitherTheStatusNorTheTagNorTheFieldOfAWholeOne() throws IOException {
@@ -34,6 +35,35 @@ class ExportServletTest {
         assertThat(partial.getStatus()).isEqualTo(503);
         assertThat(partial.getHeader("ETag")).isNull();
         assertThat(partial.getContentAsString()).isEqualTo("{\"live\":" + JSON + "}");
+    }
+
+    @Test
+    void bothPasswordsOfAChangeAreAcceptedAndNoOther() throws IOException {
+        servlet.publish(new Export.View(SERVICES, true));
+
+        assertThat(get("sesame", "").getStatus()).isEqualTo(200);
+        assertThat(get("old", "").getStatus()).isEqualTo(200);
+        assertThat(get("sesame,old", "").getStatus()).isEqualTo(401);
+        assertThat(get("", "").getStatus()).isEqualTo(401);
+    }
+
+    @Test
+    void theHealthCheckNeedsNoPasswordAndTellsNothingButWhetherThereIsAList() throws IOException {
+        assertThat(health()).isEqualTo(503);
+        servlet.publish(new Export.View(SERVICES, false));
+        assertThat(health()).isEqualTo(200);
+        servlet.publish(new Export.View(SERVICES, true));
+        assertThat(health()).isEqualTo(200);
+        servlet.publish(null);
+        assertThat(health()).isEqualTo(503);
+    }
+
+    private int health() throws IOException {
+        MockHttpServletResponse response = new MockHttpServletResponse();
+        servlet.service(new MockHttpServletRequest("GET", "/v1/health"), response);
+        assertThat(response.getContentAsString()).isEmpty();
+        assertThat(response.getHeaderNames()).containsExactly("Cache-Control");
+        return response.getStatus();
     }
 
     @Test

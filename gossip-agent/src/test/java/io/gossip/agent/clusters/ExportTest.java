@@ -190,7 +190,7 @@ class ExportTest {
 
     private Export exportOf(Map<String, URI> gateways, String... services) {
         return new Export(
-                new ExportSettings(List.of(services), gateways, null, 0, "any", null),
+                new ExportSettings(List.of(services), gateways, null, 0, "any", null, null),
                 hasSeeds,
                 () -> fetching,
                 () -> unheard,
