@@ -294,6 +294,25 @@
                     <artifactId>spring-boot-maven-plugin</artifactId>
                     <version>${spring-boot.version}</version>
                 </plugin>
+                <!-- Asks Git for the commit. The plugin git-commit-id misreads a worktree, or else fails outside a repository. -->
+                <plugin>
+                    <groupId>org.codehaus.mojo</groupId>
+                    <artifactId>buildnumber-maven-plugin</artifactId>
+                    <version>3.3.1</version>
+                    <executions>
+                        <execution>
+                            <goals>
+                                <goal>create</goal>
+                            </goals>
+                            <configuration>
+                                <!-- Chooses Git; the address is not used. -->
+                                <urlScm>scm:git:file:///unused</urlScm>
+                                <revisionOnScmFailure>unknown</revisionOnScmFailure>
+                                <getRevisionOnlyOnce>true</getRevisionOnlyOnce>
+                            </configuration>
+                        </execution>
+                    </executions>
+                </plugin>
                 <plugin>
                     <artifactId>maven-enforcer-plugin</artifactId>
                     <version>3.7.0</version>
@@ -447,6 +466,48 @@
                                 <goals>
                                     <goal>check</goal>
                                 </goals>
+                            </execution>
+                        </executions>
+                    </plugin>
+                </plugins>
+            </build>
+        </profile>
+        <!--
+            Names the commit in the jar of each module that has this file, since all builds share one version. An entry of the
+            manifest would be stale, because Maven keeps a jar if just the commit has changed.
+        -->
+        <profile>
+            <id>commit</id>
+            <activation>
+                <file>
+                    <exists>src/main/build/commit.properties</exists>
+                </file>
+            </activation>
+            <build>
+                <plugins>
+                    <plugin>
+                        <groupId>org.codehaus.mojo</groupId>
+                        <artifactId>buildnumber-maven-plugin</artifactId>
+                    </plugin>
+                    <plugin>
+                        <artifactId>maven-resources-plugin</artifactId>
+                        <executions>
+                            <execution>
+                                <id>commit</id>
+                                <phase>process-resources</phase>
+                                <goals>
+                                    <goal>copy-resources</goal>
+                                </goals>
+                                <configuration>
+                                    <outputDirectory>${project.build.outputDirectory}/META-INF/${project.artifactId}</outputDirectory>
+                                    <propertiesEncoding>UTF-8</propertiesEncoding>
+                                    <resources>
+                                        <resource>
+                                            <directory>src/main/build</directory>
+                                            <filtering>true</filtering>
+                                        </resource>
+                                    </resources>
+                                </configuration>
                             </execution>
                         </executions>
                     </plugin>

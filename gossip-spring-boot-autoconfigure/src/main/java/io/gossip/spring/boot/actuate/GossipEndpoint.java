@@ -111,7 +111,8 @@ public final class GossipEndpoint {
                 queues(),
                 serf.isolation().orElse(null),
                 serf.nameConflict().map(NameConflict::toString).orElse(null),
-                serf.warnings());
+                serf.warnings(),
+                BuildCommit.ID);
     }
 
     /** Null if the node is closed or does not answer. */
@@ -298,6 +299,7 @@ public final class GossipEndpoint {
      * @param isolated why none of the seeds answers; null if this node is not isolated
      * @param nameConflict which other node has the name of this one; null if there is none
      * @param warnings the last 20 warnings about problems of the cluster, the last one first
+     * @param commit the Git commit that the starter was built from; null if the build did not know it
      */
     public record NodeDescriptor(
             String name,
@@ -313,7 +315,59 @@ public final class GossipEndpoint {
             @Nullable QueueLengths queues,
             @Nullable String isolated,
             @Nullable String nameConflict,
-            List<Warning> warnings) {
+            List<Warning> warnings,
+            @Nullable String commit) {
+
+        /**
+         * A node whose commit is unknown.
+         *
+         * @param name see above
+         * @param state see above
+         * @param encrypted see above
+         * @param healthScore see above
+         * @param rejectedInputs see above
+         * @param probeFailureRate see above
+         * @param label see above
+         * @param keys see above
+         * @param tagBytes see above
+         * @param maxTagBytes see above
+         * @param queues see above
+         * @param isolated see above
+         * @param nameConflict see above
+         * @param warnings see above
+         */
+        public NodeDescriptor(
+                String name,
+                String state,
+                boolean encrypted,
+                int healthScore,
+                long rejectedInputs,
+                double probeFailureRate,
+                String label,
+                List<String> keys,
+                int tagBytes,
+                int maxTagBytes,
+                @Nullable QueueLengths queues,
+                @Nullable String isolated,
+                @Nullable String nameConflict,
+                List<Warning> warnings) {
+            this(
+                    name,
+                    state,
+                    encrypted,
+                    healthScore,
+                    rejectedInputs,
+                    probeFailureRate,
+                    label,
+                    keys,
+                    tagBytes,
+                    maxTagBytes,
+                    queues,
+                    isolated,
+                    nameConflict,
+                    warnings,
+                    null);
+        }
 
         /**
          * A node without details.

@@ -48,6 +48,7 @@ public final class GossipEndpointAutoConfiguration {
             new BindingReflectionHintsRegistrar()
                     .registerReflectionHints(hints.reflection(), PageState.StateDescriptor.class);
             GossipPageEndpoint.files().forEach(hints.resources()::registerResource);
+            hints.resources().registerPattern(BuildCommit.FILE);
         }
     }
 

@@ -243,6 +243,7 @@ function showNode({ self, certificate }) {
     ["Rejected inputs", self.rejectedInputs !== undefined && String(self.rejectedInputs)],
     ["Size of tags", self.tagBytes !== undefined && self.tagBytes + " of " + self.maxTagBytes + " bytes"],
     ["Certificate", certificate && certificate.subject + ", valid until " + certificate.until],
+    ["Built from", self.commit && "commit " + self.commit.slice(0, 12)],
     ["Keys", (self.keys ?? []).map(key => el("span", "chip", key))]));
 }
 

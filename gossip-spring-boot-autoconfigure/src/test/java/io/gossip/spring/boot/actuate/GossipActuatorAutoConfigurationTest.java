@@ -263,11 +263,14 @@ class GossipActuatorAutoConfigurationTest {
                             .isEqualTo("""
                                 {"self":{"name":"a","state":"alive","encrypted":true,"healthScore":0,"rejectedInputs":0,"probeFailureRate":0.0,"label":"blue",\
                                 "keys":["9f9f5111f7b27a78"],"tagBytes":11,"maxTagBytes":512,\
-                                "queues":{"members":1,"intents":0,"queries":0,"events":0},"isolated":null,"nameConflict":null,"warnings":[]},\
+                                "queues":{"members":1,"intents":0,"queries":0,"events":0},"isolated":null,"nameConflict":null,"warnings":[],"commit":%s},\
                                 "members":[%s],"services":{},\
                                 "history":[{"time":"%s","member":"a","text":"a at %s joined"}],"avoided":[]}\
                                 """.formatted(
-                                            member, node.serf().self().cause().since(), node.advertisedAddress()));
+                                            JsonMapper.shared().writeValueAsString(BuildCommit.ID),
+                                            member,
+                                            node.serf().self().cause().since(),
+                                            node.advertisedAddress()));
                     assertThat(JsonMapper.shared().writeValueAsString(endpoint.member("a")))
                             .isEqualTo(member);
                     assertThat(endpoint.member("unknown")).isNull();

@@ -5,6 +5,8 @@ import static org.awaitility.Awaitility.await;
 
 import io.gossip.discovery.ServiceCatalog;
 import io.gossip.testing.FreePorts;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -58,6 +60,9 @@ class ActuatorIT {
 
         assertThat(cluster.at("/self/name").stringValue()).isEqualTo("a");
         assertThat(cluster.at("/self/state").stringValue()).isEqualTo("alive");
+        assertThat(cluster.at("/self/commit").asString(""))
+                .as("the commit, if this is a checkout")
+                .matches(Files.exists(Path.of("../.git")) ? "\\p{XDigit}{40}" : "(\\p{XDigit}{40})?");
         assertThat(cluster.at("/members/0/name").stringValue()).isEqualTo("a");
         assertThat(cluster.at("/members/0/state").stringValue()).isEqualTo("alive");
         assertThat(cluster.at("/members/0/tags/service").stringValue()).isEqualTo("inventory");
