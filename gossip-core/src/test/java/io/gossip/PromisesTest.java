@@ -62,6 +62,21 @@ class PromisesTest {
         }
     }
 
+    @Test
+    void everyRowOfTheSecurityPageHasATest() throws IOException {
+        Path page = ROOT.resolve("SECURITY.md");
+        List<String> tested = promises().stream()
+                .filter(promise ->
+                        promise.page().equals(page) && !promise.tests().isEmpty())
+                .map(Promise::phrase)
+                .toList();
+        String withoutHeads = Files.readString(page).replaceAll("(?m)^\\|.*\\R\\| ---.*$", "");
+
+        assertThat(withoutHeads.lines().filter(line -> line.startsWith("|")))
+                .isNotEmpty()
+                .allMatch(row -> tested.stream().anyMatch(row::contains));
+    }
+
     private static List<Promise> promises() throws IOException {
         List<Promise> promises = new ArrayList<>();
         Path page = ROOT;
@@ -81,7 +96,7 @@ class PromisesTest {
     /** Without the measurements and the protocols, which report what was observed and what Go does. */
     private static List<Path> manual() throws IOException {
         try (Stream<Path> docs = Files.list(ROOT.resolve("docs"))) {
-            return Stream.concat(Stream.of(ROOT.resolve("README.md")), docs)
+            return Stream.concat(Stream.of(ROOT.resolve("README.md"), ROOT.resolve("SECURITY.md")), docs)
                     .filter(file -> file.toString().endsWith(".md") && !file.endsWith("benchmarks.md"))
                     .toList();
         }

@@ -57,6 +57,25 @@ class ThreatModelTest {
     }
 
     @Test
+    void anyoneWhoKnowsTheLabelJoinsAClusterWithoutAKey() {
+        List<Serf> open = new ArrayList<>();
+        for (String name : List.of("member", "outsider")) {
+            MemberlistConfig config = MemberlistConfig.lan(name)
+                    .framing(FramingConfig.plain().withLabel("blue"))
+                    .seeds(List.of("10.0.0.20"))
+                    .build();
+            open.add(cluster.start(name, 20 + open.size(), settings -> settings.memberlist(config)));
+        }
+        open.get(0).onEvent(event -> handled.add(event.name()));
+        cluster.await(
+                MINUTE, () -> open.stream().allMatch(node -> node.members().size() == 2));
+
+        done(open.get(1).sendEvent("event of the outsider", Bytes.EMPTY));
+
+        cluster.await(MINUTE, () -> handled.contains("event of the outsider"));
+    }
+
+    @Test
     void recordedPacketsChangeNothingWhileTheMembersRememberThem() {
         List<VirtualNetwork.Packet> recording = recordAnEventAQueryAndALeave();
 
