@@ -564,6 +564,24 @@
                             </execution>
                         </executions>
                     </plugin>
+                    <!-- The bill of materials. The fixed timestamp of the jars makes it reproducible too. -->
+                    <plugin>
+                        <groupId>org.cyclonedx</groupId>
+                        <artifactId>cyclonedx-maven-plugin</artifactId>
+                        <version>2.9.3</version>
+                        <executions>
+                            <execution>
+                                <phase>package</phase>
+                                <goals>
+                                    <goal>makeBom</goal>
+                                </goals>
+                                <configuration>
+                                    <outputFormat>json</outputFormat>
+                                    <skipNotDeployed>false</skipNotDeployed>
+                                </configuration>
+                            </execution>
+                        </executions>
+                    </plugin>
                     <!-- For Javadoc. -->
                     <plugin>
                         <artifactId>maven-dependency-plugin</artifactId>
