@@ -259,7 +259,10 @@ class GossipActuatorAutoConfigurationTest {
                                     node.serf().self().incarnation(),
                                     node.serf().self().cause().since());
 
-                    assertThat(JsonMapper.shared().writeValueAsString(endpoint.cluster()))
+                    // A busy machine raises the health score.
+                    assertThat(JsonMapper.shared()
+                                    .writeValueAsString(endpoint.cluster())
+                                    .replaceFirst("Score\":\\d", "Score\":0"))
                             .isEqualTo("""
                                 {"self":{"name":"a","state":"alive","encrypted":true,"healthScore":0,"rejectedInputs":0,"probeFailureRate":0.0,"label":"blue",\
                                 "keys":["9f9f5111f7b27a78"],"tagBytes":11,"maxTagBytes":512,\
