@@ -49,6 +49,7 @@ public final class GossipEndpointAutoConfiguration {
             new BindingReflectionHintsRegistrar()
                     .registerReflectionHints(hints.reflection(), PageState.StateDescriptor.class);
             GossipPageEndpoint.files().forEach(hints.resources()::registerResource);
+            hints.resources().registerPattern(BuildCommit.FILE);
         }
     }
 
