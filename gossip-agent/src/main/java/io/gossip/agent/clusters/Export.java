@@ -2,6 +2,8 @@ package io.gossip.agent.clusters;
 
 import static java.util.function.Predicate.not;
 
+import java.util.Set;
+import java.util.TreeSet;
 import io.gossip.discovery.Catalog;
 import io.gossip.discovery.ServiceInstance;
 import io.gossip.discovery.internal.ServiceNames;
@@ -33,6 +35,7 @@ final class Export {
     /** After this, an agent that misses most members takes them to have crashed, and exports those that are left. */
     static final Duration CUT_OFF_FOR = Duration.ofMinutes(10);
 
+    private static final String AGENTS = "gossip-agent";
     private static final String GRPC_PORT = "gRPC_port";
 
     /** Importers of all releases rely on the names of these fields. */
@@ -85,7 +88,7 @@ final class Export {
 
     private Map<String, List<Entry>> services(Catalog catalog, Predicate<ServiceInstance> wanted) {
         Map<String, List<Entry>> services = new TreeMap<>();
-        for (String service : settings.services()) {
+        for (String service : names(catalog)) {
             List<Entry> own =
                     entries(instancesOf(service, catalog).filter(wanted).toList());
             URI gateway = settings.gateways().get(service);
@@ -94,8 +97,20 @@ final class Export {
         return services;
     }
 
+    /** A service that is named is listed even without instances, which an import needs. */
+    private Set<String> names(Catalog catalog) {
+        Set<String> names = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
+        names.addAll(settings.services());
+        if (names.remove(ExportSettings.ALL)) {
+            catalog.services().stream()
+                    .filter(service -> !service.equals(AGENTS) && instancesOf(service, catalog).findAny().isPresent())
+                    .forEach(names::add);
+        }
+        return names;
+    }
+
     private boolean isWhole(Map<String, List<Entry>> services, List<Member> members, Catalog catalog) {
-        boolean seesAny = settings.services().stream()
+        boolean seesAny = services.keySet().stream()
                 .flatMap(service -> instancesOf(service, catalog))
                 .anyMatch(not(ServiceInstance::suspected));
         boolean alone = members.stream().filter(Export::answers).limit(2).count() < 2;
@@ -119,7 +134,7 @@ final class Export {
         Duration warmUp = hasSeenAny ? WARM_UP : CUT_OFF_FOR;
         warm = warm
                 || nanoTime.getAsLong() - warmingSince >= warmUp.toNanos()
-                || (hasMetOthers && services.values().stream().noneMatch(List::isEmpty) && !fetching.getAsBoolean());
+                || (hasMetOthers && !settings.services().contains(ExportSettings.ALL) && services.values().stream().noneMatch(List::isEmpty) && !fetching.getAsBoolean());
         return warm;
     }
 

@@ -1,5 +1,6 @@
 package io.gossip.agent.clusters;
 
+import io.gossip.spring.boot.internal.export.Exporters;
 import io.gossip.discovery.internal.ProxiedInstance;
 import io.gossip.spring.boot.internal.ImportedService;
 import io.gossip.spring.boot.internal.ListedServices;
@@ -38,7 +39,7 @@ final class ExportReader {
      */
     Map<String, List<ProxiedInstance>> read(byte[] answer, boolean whole) throws IOException {
         omissions.clear();
-        Map<String, Object> exported = services(answer, ExportServlet.field(whole));
+        Map<String, Object> exported = new Exporters.Download(null, answer, whole).services();
         Map<String, List<ProxiedInstance>> services = new HashMap<>();
         int count = 0;
         int bytes = 0;
@@ -75,19 +76,6 @@ final class ExportReader {
             throw new IOException("it has more than the " + room.instances() + " instances or " + room.bytes()
                     + " bytes that this import may hold");
         }
-    }
-
-    private static Map<String, Object> services(byte[] answer, String field) throws IOException {
-        Map<String, Object> services;
-        try {
-            services = ListedServices.asMap(ListedServices.parse(answer).get(field));
-        } catch (IOException e) {
-            throw new IOException("its answer is no export: " + e.getMessage(), e);
-        }
-        if (services == null) {
-            throw new IOException("its answer is no export");
-        }
-        return services;
     }
 
     private Map<String, String> imported(Map<String, String> metadata) {

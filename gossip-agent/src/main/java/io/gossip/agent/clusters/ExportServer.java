@@ -1,5 +1,6 @@
 package io.gossip.agent.clusters;
 
+import io.gossip.spring.boot.internal.export.ExportClient;
 import io.gossip.GossipNode;
 import io.gossip.agent.internal.WebServers;
 import io.gossip.discovery.Catalog;
@@ -76,7 +77,7 @@ final class ExportServer implements SmartLifecycle {
     private Ssl ssl() {
         String property = ExportSettings.PREFIX + "ssl-bundle";
         SslStoreBundle stores =
-                Values.bundle(bundles, property, settings.bundle()).getStores();
+                ExportClient.bundle(bundles, property, settings.bundle()).getStores();
         if (stores.getKeyStore() == null) {
             throw new ConfigurationException(
                     property, "'" + settings.bundle() + "'", "a bundle with a certificate and its key");

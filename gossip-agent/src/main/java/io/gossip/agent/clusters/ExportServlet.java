@@ -2,6 +2,7 @@ package io.gossip.agent.clusters;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.gossip.spring.boot.internal.export.Exporters;
 import io.gossip.agent.internal.Complaints;
 import io.gossip.agent.internal.Http;
 import io.micrometer.core.instrument.Counter;
@@ -11,7 +12,6 @@ import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -33,12 +33,8 @@ import tools.jackson.databind.json.JsonMapper;
  */
 final class ExportServlet extends HttpServlet {
 
-    static final String PATH = "/v1/services";
-
     /** For load balancers, which have no password. A partial list counts as healthy, because importers need it too. */
     static final String HEALTH = "/v1/health";
-
-    static final Duration LONGEST_WAIT = Duration.ofSeconds(3);
 
     /** Written and compressed once, however many importers ask. */
     private static final class Version {
@@ -55,7 +51,7 @@ final class ExportServlet extends HttpServlet {
             this.whole = view != null && view.whole();
             // By way of a string, whose encoder replaces half a surrogate pair.
             this.json = JsonMapper.shared()
-                    .writeValueAsString(view == null ? Map.of() : Map.of(field(whole), view.services()))
+                    .writeValueAsString(view == null ? Map.of() : Map.of(Exporters.field(whole), view.services()))
                     .getBytes(UTF_8);
             this.compressed = Http.gzip(json);
             this.tag = tagOf(json);
@@ -72,11 +68,6 @@ final class ExportServlet extends HttpServlet {
     ExportServlet(List<String> passwords, Counter refused) {
         this.passwords = passwords;
         this.refused = refused;
-    }
-
-    /** The field of the document that has the services. */
-    static String field(boolean whole) {
-        return whole ? "services" : "live";
     }
 
     /** The same in all releases, so an importer can do without the header. */
@@ -114,7 +105,7 @@ final class ExportServlet extends HttpServlet {
             refuse(request, "its certificate has expired, or is no longer trusted");
             response.setStatus(HttpServletResponse.SC_FORBIDDEN);
         } else if (!request.getMethod().equals("GET")
-                || !request.getRequestURI().equals(PATH)) {
+                || !request.getRequestURI().equals(Exporters.PATH)) {
             response.setStatus(HttpServletResponse.SC_NOT_FOUND);
         } else {
             answer(request, response);
@@ -178,7 +169,7 @@ final class ExportServlet extends HttpServlet {
         try {
             return version.whole
                             && version.tag.equals(known)
-                            && version.replaced.await(LONGEST_WAIT.toNanos(), TimeUnit.NANOSECONDS)
+                            && version.replaced.await(Exporters.LONGEST_WAIT.toNanos(), TimeUnit.NANOSECONDS)
                     ? current
                     : version;
         } catch (InterruptedException e) {

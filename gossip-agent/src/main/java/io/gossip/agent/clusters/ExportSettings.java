@@ -1,5 +1,6 @@
 package io.gossip.agent.clusters;
 
+import io.gossip.spring.boot.internal.export.Exporters;
 import io.gossip.agent.internal.Http;
 import io.gossip.runtime.ConfigurationException;
 import io.gossip.spring.boot.internal.ServiceSettings;
@@ -34,11 +35,14 @@ record ExportSettings(
 
     static final String PREFIX = "gossip.agent.export.";
 
+    /** Among the services, it stands for all that have an instance at the moment. */
+    static final String ALL = "*";
+
     private static final int DEFAULT_PORT = 7990;
 
     /** Null if nothing is exported. */
     static @Nullable ExportSettings of(Binder binder) {
-        List<String> services = Values.services(binder, PREFIX + "services");
+        List<String> services = Values.services(binder, PREFIX + "services", true);
         if (services.isEmpty()) {
             return null;
         }
@@ -85,7 +89,7 @@ record ExportSettings(
         for (String service : services) {
             String text = ServiceSettings.find(service, urls);
             if (text != null && !Http.unquoted(text).isEmpty()) {
-                URI url = Values.url(Http.unquoted(text), "https?");
+                URI url = Exporters.url(Http.unquoted(text), "https?");
                 if (url == null || url.getRawPath().length() > 1) {
                     throw new ConfigurationException(
                             PREFIX + "gateways." + service,

@@ -1,5 +1,8 @@
 package io.gossip.agent.clusters;
 
+import io.gossip.spring.boot.internal.export.Exporters;
+import io.gossip.spring.boot.internal.export.ExportClient;
+import org.springframework.boot.ssl.SslBundles;
 import io.gossip.agent.internal.Http;
 import io.gossip.runtime.ConfigurationException;
 import io.gossip.spring.boot.internal.ServiceSettings;
@@ -79,7 +82,7 @@ record ImportSettings(
         if (urls.isEmpty()) {
             throw invalidUrls(prefix, "missing");
         }
-        List<String> services = Values.services(inAnySpelling(binder, name, "services"), prefix + "services");
+        List<String> services = Values.services(inAnySpelling(binder, name, "services"), prefix + "services", false);
         if (services.isEmpty()) {
             throw new ConfigurationException(prefix + "services", "missing", "the names of the services to import");
         }
@@ -147,9 +150,8 @@ record ImportSettings(
         }
     }
 
-    /** A path is kept, since a proxy may stand before the exporter. */
     private static URI url(String prefix, String text) {
-        URI url = Values.url(text.replaceFirst("/*$", ExportServlet.PATH), "https");
+        URI url = Exporters.exportAt(text);
         if (url == null) {
             throw invalidUrls(prefix, Http.printable(text));
         }
@@ -160,7 +162,15 @@ record ImportSettings(
         return new ConfigurationException(
                 prefix + "urls",
                 value,
-                "the URLs of the exporting agents, with https and no password, such as https://seed1.west:7990");
+                Exporters.ALLOWED_URLS);
+    }
+
+    ExportClient client(SslBundles bundles) {
+        ExportClient client = new ExportClient(password);
+        if (!bundle.isEmpty()) {
+            client.follow(bundles, PREFIX + "." + name + ".ssl-bundle", bundle);
+        }
+        return client;
     }
 
     /** The name of an imported service in this cluster. */

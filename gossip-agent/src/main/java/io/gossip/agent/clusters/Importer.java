@@ -81,7 +81,7 @@ final class Importer implements SmartLifecycle {
                     "Cannot import all of " + service + " from " + settings.name() + ": " + reason);
         });
         Link link = new Link(
-                settings, new ExportClient(settings, bundles), reader, requests, errors::increment, System::nanoTime);
+                settings, settings.client(bundles), reader, requests, errors::increment, System::nanoTime);
         TimeGauge.builder(
                         "gossip.import.age",
                         link,

@@ -1,5 +1,6 @@
 package io.gossip.agent.clusters;
 
+import io.gossip.spring.boot.internal.export.Exporters;
 import io.gossip.agent.internal.Complaints;
 import io.gossip.discovery.internal.ProxiedInstance;
 import io.gossip.runtime.Printable;
@@ -35,32 +36,7 @@ final class Link {
     /** Long enough for two exporters to restart one after the other. Then something is wrong, even if the import is empty. */
     static final Duration PARTIAL_FOR = Export.CUT_OFF_FOR.multipliedBy(2);
 
-    /** Bounds the threads and the downloads that one host name causes. */
-    static final int MAX_ADDRESSES = 8;
-
     private static final Logger log = LoggerFactory.getLogger(Link.class);
-
-    /** The way to the exporters. */
-    interface Network {
-
-        /** Empty if they are not known. May block. */
-        List<InetAddress> addressesOf(URI url);
-
-        /** Without an address, each request looks the host up. */
-        Requests to(URI url, @Nullable InetAddress address);
-    }
-
-    /** Requests to one exporter, one at a time. */
-    interface Requests {
-
-        /**
-         * Waits for the next version.
-         *
-         * @param known the tag of the version that this agent has; null to get an answer at once
-         * @return null if that version is still current
-         */
-        ExportClient.@Nullable Download next(@Nullable String known) throws IOException;
-    }
 
     /** The instances of one service in one answer. */
     record Listing(List<ProxiedInstance> instances, Duration age) {}
@@ -114,7 +90,7 @@ final class Link {
                 if (!found.isEmpty()) {
                     exporters = found.stream()
                             .distinct()
-                            .limit(MAX_ADDRESSES)
+                            .limit(Exporters.MAX_ADDRESSES)
                             .map(this::at)
                             .toList();
                 } else if (exporters.isEmpty()) {
@@ -138,7 +114,7 @@ final class Link {
 
         private final @Nullable InetAddress address;
         private final String name;
-        private final Requests requests;
+        private final Exporters.Requests requests;
 
         /** Why it was not chosen when it was last asked. */
         private @Nullable String problem;
@@ -167,7 +143,7 @@ final class Link {
     }
 
     private final ImportSettings settings;
-    private final Network network;
+    private final Exporters network;
     private final ExportReader reader;
     private final Executor executor;
     private final Runnable countFailure;
@@ -186,7 +162,7 @@ final class Link {
 
     Link(
             ImportSettings settings,
-            Network network,
+            Exporters network,
             ExportReader reader,
             Executor executor,
             Runnable countFailure,
@@ -224,7 +200,7 @@ final class Link {
         return chosen != null ? exporter.equals(chosen) : exporters().contains(exporter);
     }
 
-    private synchronized void answered(Exporter exporter, ExportClient.@Nullable Download download, long beganNanos)
+    private synchronized void answered(Exporter exporter, Exporters.@Nullable Download download, long beganNanos)
             throws IOException {
         if (!isAwaited(exporter)) {
             return;

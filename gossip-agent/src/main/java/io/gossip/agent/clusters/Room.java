@@ -1,5 +1,6 @@
 package io.gossip.agent.clusters;
 
+import io.gossip.spring.boot.internal.export.Exporters;
 import org.springframework.boot.context.properties.bind.Binder;
 
 /**
@@ -8,7 +9,7 @@ import org.springframework.boot.context.properties.bind.Binder;
  */
 record Room(int instances, int bytes) {
 
-    static final Room ALL = new Room(4_000, 5_000_000);
+    static final Room ALL = new Room(Exporters.MAX_INSTANCES, Exporters.MAX_BYTES);
 
     /** Eureka clients may take as much as all imports, and the list has room for a fifth more. */
     private static final int SHARE_BESIDE_EUREKA = 5;

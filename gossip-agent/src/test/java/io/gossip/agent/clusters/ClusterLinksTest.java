@@ -131,7 +131,7 @@ class ClusterLinksTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            export.services=*                                   | export.services
+            export.services=bill*                               | export.services
             export.ssl-bundle=                                  | export.ssl-bundle
             export.port=70000                                   | export.port
             export.password=                                    | export.password

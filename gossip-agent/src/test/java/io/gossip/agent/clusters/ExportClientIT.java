@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
+import io.gossip.spring.boot.internal.export.Exporters;
+import io.gossip.spring.boot.internal.export.ExportClient;
 import com.sun.net.httpserver.HttpHandler;
 import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsExchange;
@@ -84,7 +86,7 @@ class ExportClientIT {
     void theOptionsOfTheBundleApplyAlsoAfterAReload() throws Exception {
         URI url = serve();
         bundles.updateBundle("own", bundle(null, SslOptions.of(null, Set.of("TLSv1.2", "TLSv9"))));
-        Link.Requests client = client().to(url, null);
+        Exporters.Requests client = client().to(url, null);
         client.next(null);
         assertThat(session.get().getProtocol()).isEqualTo("TLSv1.2");
         assertThat(session.get().getCipherSuite()).isNotEqualTo(CIPHER);
@@ -139,7 +141,7 @@ class ExportClientIT {
             exchange.getResponseBody().write(Http.gzip("{}".getBytes(UTF_8)));
         });
 
-        ExportClient.Download download = client().to(url, null).next("known");
+        Exporters.Download download = client().to(url, null).next("known");
 
         assertThat(download.whole()).isFalse();
         assertThat(download.json()).asString(UTF_8).isEqualTo("{}");
@@ -163,7 +165,7 @@ class ExportClientIT {
     }
 
     private ExportClient client() {
-        return new ExportClient(new ImportSettings("west", List.of(), List.of("billing"), "own", null), bundles);
+        return new ImportSettings("west", List.of(), List.of("billing"), "own", null).client(bundles);
     }
 
     private SslBundle bundle(@Nullable String alias, SslOptions options) {
@@ -196,6 +198,6 @@ class ExportClientIT {
         });
         server.start();
         stops.add(() -> server.stop(0));
-        return URI.create("https://localhost:" + server.getAddress().getPort() + ExportServlet.PATH);
+        return URI.create("https://localhost:" + server.getAddress().getPort() + Exporters.PATH);
     }
 }

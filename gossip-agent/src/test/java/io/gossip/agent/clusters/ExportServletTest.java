@@ -2,6 +2,7 @@ package io.gossip.agent.clusters;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gossip.spring.boot.internal.export.Exporters;
 import io.gossip.agent.internal.Http;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.io.IOException;
@@ -88,7 +89,7 @@ class ExportServletTest {
     }
 
     private MockHttpServletResponse get(String password, String known) throws IOException {
-        MockHttpServletRequest request = new MockHttpServletRequest("GET", ExportServlet.PATH);
+        MockHttpServletRequest request = new MockHttpServletRequest("GET", Exporters.PATH);
         request.addHeader("Authorization", Http.basic("importer:" + password));
         request.addHeader("If-None-Match", known);
         MockHttpServletResponse response = new MockHttpServletResponse();

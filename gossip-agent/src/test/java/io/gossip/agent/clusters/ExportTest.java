@@ -36,6 +36,23 @@ class ExportTest {
     }
 
     @Test
+    void aStarExportsAllServicesButTheAgentsOnceTheOthersHadTimeToJoin() {
+        export = exportOf(Map.of(), "*");
+        assertThat(of(alive("a", "billing"))).isNull();
+
+        nanos += Export.WARM_UP.toNanos();
+
+        assertThat(of(alive("a", "billing"), alive("b", "shop"))).containsOnlyKeys("billing", "shop");
+    }
+
+    @Test
+    void aServiceThatIsNamedBesideTheStarIsExportedWithoutInstancesToo() {
+        export = exportOf(Map.of(), "*", "Billing", "search");
+
+        assertThat(view(alive("a", "billing")).services()).containsOnlyKeys("Billing", "search");
+    }
+
+    @Test
     void leavesOutSuspectedInstancesUnlessMostAreAndThenCallsThemUnhealthy() {
         assertThat(of(alive("a", "billing"), suspected("b")).get("billing"))
                 .extracting(Export.Entry::id)

@@ -3,6 +3,7 @@ package io.gossip.agent.clusters;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gossip.spring.boot.internal.export.Exporters;
 import io.gossip.discovery.internal.ProxiedInstance;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -28,7 +29,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class LinkTest {
 
     private final Map<String, List<Integer>> addresses = new HashMap<>(Map.of("a", List.of(1), "b", List.of(2)));
-    private final Map<Integer, Link.Requests> answers = new HashMap<>();
+    private final Map<Integer, Exporters.Requests> answers = new HashMap<>();
     private final List<String> asked = new ArrayList<>();
     private final Queue<Runnable> tasks = new ArrayDeque<>();
     private long nanos = Long.MAX_VALUE - 1;
@@ -37,7 +38,7 @@ class LinkTest {
 
     private final Link link = new Link(
             ExportReaderTest.WEST,
-            new Link.Network() {
+            new Exporters() {
                 @Override
                 public List<InetAddress> addressesOf(URI url) {
                     return addresses.get(url.getHost()).stream()
@@ -46,7 +47,7 @@ class LinkTest {
                 }
 
                 @Override
-                public Link.Requests to(URI url, InetAddress address) {
+                public Exporters.Requests to(URI url, InetAddress address) {
                     return known -> next(address == null ? 0 : address.getAddress()[3], known);
                 }
             },
@@ -103,12 +104,12 @@ class LinkTest {
     @Test
     void triesEachAddressOfANameUpToALimit() {
         addresses.put("a", IntStream.range(10, 100).boxed().toList());
-        answers.put(9 + Link.MAX_ADDRESSES, whole("x"));
+        answers.put(9 + Exporters.MAX_ADDRESSES, whole("x"));
 
         passSeconds(1);
 
         assertThat(ids()).containsExactly("x");
-        assertThat(asked).filteredOn(any -> !any.endsWith("waits")).hasSize(Link.MAX_ADDRESSES + 1);
+        assertThat(asked).filteredOn(any -> !any.endsWith("waits")).hasSize(Exporters.MAX_ADDRESSES + 1);
     }
 
     @Test
@@ -194,10 +195,10 @@ class LinkTest {
     void asksOnceASecondThroughAProxyThat(String fault) {
         byte[] json = bytes("{'services':" + billing("x") + "}");
         answers.put(1, known -> switch (fault) {
-            case "removes the tag" -> new ExportClient.Download(null, json, true);
-            case "invents tags" -> new ExportClient.Download("at " + nanos, json, true);
-            case "answers at once" -> known != null ? null : new ExportClient.Download("1", json, true);
-            default -> new ExportClient.Download("1", json, true);
+            case "removes the tag" -> new Exporters.Download(null, json, true);
+            case "invents tags" -> new Exporters.Download("at " + nanos, json, true);
+            case "answers at once" -> known != null ? null : new Exporters.Download("1", json, true);
+            default -> new Exporters.Download("1", json, true);
         });
         passSeconds(1);
         List<ProxiedInstance> first = instances();
@@ -215,7 +216,7 @@ class LinkTest {
         List<String> tags = new ArrayList<>();
         answers.put(1, known -> {
             tags.add(known);
-            return new ExportClient.Download(null, json, true);
+            return new Exporters.Download(null, json, true);
         });
 
         passSeconds(1);
@@ -232,7 +233,7 @@ class LinkTest {
         assertThat(asked).hasSize(20);
 
         answers.put(1, known -> {
-            nanos += ExportServlet.LONGEST_WAIT.toNanos();
+            nanos += Exporters.LONGEST_WAIT.toNanos();
             return null;
         });
         tick();
@@ -289,7 +290,7 @@ class LinkTest {
 
     @Test
     void theListStaysCurrentIfAProxyAlternatesBetweenAWholeAndAPartialExport() {
-        List<Link.Requests> behind = new ArrayList<>(List.of(whole("x"), partial("x")));
+        List<Exporters.Requests> behind = new ArrayList<>(List.of(whole("x"), partial("x")));
         answers.put(1, known -> {
             Collections.rotate(behind, 1);
             return behind.get(1).next(null);
@@ -347,7 +348,7 @@ class LinkTest {
         return instances().stream().map(ProxiedInstance::id).toList();
     }
 
-    private ExportClient.Download next(int address, String known) throws IOException {
+    private Exporters.Download next(int address, String known) throws IOException {
         asked.add(address + (known == null ? "" : " waits"));
         if (!answers.containsKey(address)) {
             throw new IOException("Connection refused");
@@ -355,12 +356,12 @@ class LinkTest {
         return answers.get(address).next(known);
     }
 
-    private static Link.Requests whole(String... ids) {
+    private static Exporters.Requests whole(String... ids) {
         return document("{'services':" + billing(ids) + "}");
     }
 
-    private static Link.Requests partial(String... ids) {
-        return known -> new ExportClient.Download(null, bytes("{'live':" + billing(ids) + "}"), false);
+    private static Exporters.Requests partial(String... ids) {
+        return known -> new Exporters.Download(null, bytes("{'live':" + billing(ids) + "}"), false);
     }
 
     private static String billing(String... ids) {
@@ -369,8 +370,8 @@ class LinkTest {
                 .collect(Collectors.joining(",", "{'billing':[", "]}"));
     }
 
-    private static Link.Requests document(String json) {
-        return known -> json.equals(known) ? null : new ExportClient.Download(json, bytes(json), true);
+    private static Exporters.Requests document(String json) {
+        return known -> json.equals(known) ? null : new Exporters.Download(json, bytes(json), true);
     }
 
     private static byte[] bytes(String json) {

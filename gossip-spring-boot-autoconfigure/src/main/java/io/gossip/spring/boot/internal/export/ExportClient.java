@@ -1,6 +1,11 @@
-package io.gossip.agent.clusters;
+package io.gossip.spring.boot.internal.export;
 
-import io.gossip.agent.internal.Http;
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
+import io.gossip.runtime.ConfigurationException;
+import org.springframework.boot.ssl.NoSuchSslBundleException;
+import java.security.cert.CertificateException;
+import org.springframework.core.NestedExceptionUtils;
 import io.gossip.spring.boot.internal.ListedServices;
 import java.io.IOException;
 import java.io.InputStream;
@@ -23,34 +28,61 @@ import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.ssl.SslBundle;
 import org.springframework.boot.ssl.SslBundles;
-import org.springframework.http.HttpHeaders;
 
-/** Reaches the {@link ExportServlet}s of one import. Thread-safe. */
-final class ExportClient implements Link.Network {
+/** Reaches the exporters by HTTPS. Thread-safe. */
+public final class ExportClient implements Exporters {
 
     private static final int TIMEOUT_MILLIS =
-            (int) ExportServlet.LONGEST_WAIT.multipliedBy(2).toMillis();
+            (int) LONGEST_WAIT.multipliedBy(2).toMillis();
+
+    /** Linux repeats a lost attempt after 1 s and 3 s, and then not before 7 s. The start of an application may wait for this. */
+    private static final int CONNECT_MILLIS = 4_000;
 
     /** The timeouts of a connection apply to each read, and would not end an answer that trickles in. */
     private static final Duration LONGEST_REQUEST = Duration.ofSeconds(15);
 
-    /** One version of an export; see {@link Export.View}. */
-    @SuppressWarnings("ArrayRecordComponent") // never compared
-    record Download(@Nullable String tag, byte[] json, boolean whole) {}
-
     private final @Nullable String password;
     private volatile ClientTls tls = ClientTls.ofTheJvm();
 
-    ExportClient(ImportSettings settings, SslBundles bundles) {
-        this.password = settings.password();
-        if (!settings.bundle().isEmpty()) {
-            use(Values.bundle(
-                    bundles, ImportSettings.PREFIX + "." + settings.name() + ".ssl-bundle", settings.bundle()));
-            bundles.addBundleUpdateHandler(settings.bundle(), this::use);
+    /** @param password null if the exporters want a client certificate instead */
+    public ExportClient(@Nullable String password) {
+        this.password = password;
+    }
+
+    /**
+     * An empty password is more likely a missing secret than the wish to have none. So is a placeholder, which Spring Boot leaves
+     * in the text if it has no value.
+     */
+    public static void checkPassword(String property, String password) {
+        if (password.isEmpty()) {
+            throw new ConfigurationException(property, "empty", "a password, or not set");
+        }
+        if (password.matches("(?s).*\\$\\{.+}.*")) {
+            throw new ConfigurationException(
+                    property, "a text with an unresolved ${...}", "a password; set the variable that it names");
         }
     }
 
-    private void use(SslBundle bundle) {
+    /** The bundle that a property names. */
+    public static SslBundle bundle(SslBundles bundles, String property, String name) {
+        try {
+            return bundles.getBundle(name);
+        } catch (NoSuchSslBundleException e) {
+            throw new ConfigurationException(
+                    property,
+                    "'" + name + "'",
+                    "the name of a bundle in spring.ssl.bundle.*; there are " + bundles.getBundleNames());
+        }
+    }
+
+    /** Uses the bundle that a property names instead of the JVM's truststore, also after it has been reloaded. */
+    public void follow(SslBundles bundles, String property, String name) {
+        use(bundle(bundles, property, name));
+        bundles.addBundleUpdateHandler(name, this::use);
+    }
+
+    /** Uses a bundle instead of the JVM's truststore. */
+    public void use(SslBundle bundle) {
         tls = ClientTls.of(bundle);
     }
 
@@ -67,10 +99,10 @@ final class ExportClient implements Link.Network {
     }
 
     @Override
-    public Link.Requests to(URI url, @Nullable InetAddress address) {
-        return new Link.Requests() {
+    public Requests to(URI url, @Nullable InetAddress address) {
+        return new Requests() {
             /** Serves many requests, because a connection is kept alive just for the same factory. */
-            private ClosableSockets sockets = new ClosableSockets(tls, address);
+            private volatile ClosableSockets sockets = new ClosableSockets(tls, address);
 
             @Override
             public @Nullable Download next(@Nullable String known) throws IOException {
@@ -80,6 +112,11 @@ final class ExportClient implements Link.Network {
                 }
                 return request(url, sockets, known);
             }
+
+            @Override
+            public void close() {
+                sockets.close();
+            }
         };
     }
 
@@ -87,14 +124,15 @@ final class ExportClient implements Link.Network {
         HttpsURLConnection connection = (HttpsURLConnection) url.toURL().openConnection();
         connection.setSSLSocketFactory(sockets);
         connection.setInstanceFollowRedirects(false);
-        connection.setConnectTimeout(TIMEOUT_MILLIS);
+        connection.setConnectTimeout(CONNECT_MILLIS);
         connection.setReadTimeout(TIMEOUT_MILLIS);
-        connection.setRequestProperty(HttpHeaders.ACCEPT_ENCODING, "gzip");
+        connection.setRequestProperty("Accept-Encoding", "gzip");
         if (known != null) {
-            connection.setRequestProperty(HttpHeaders.IF_NONE_MATCH, known);
+            connection.setRequestProperty("If-None-Match", known);
         }
         if (password != null) {
-            connection.setRequestProperty(HttpHeaders.AUTHORIZATION, Http.basic("importer:" + password));
+            byte[] user = ("importer:" + password).getBytes(StandardCharsets.UTF_8);
+            connection.setRequestProperty("Authorization", "Basic " + Base64.getEncoder().encodeToString(user));
         }
         CompletableFuture<Void> end =
                 new CompletableFuture<Void>().orTimeout(LONGEST_REQUEST.toNanos(), TimeUnit.NANOSECONDS);
@@ -116,13 +154,19 @@ final class ExportClient implements Link.Network {
     private String reason(Exception failure) {
         boolean unreachable = failure instanceof ConnectException || failure instanceof NoRouteToHostException;
         boolean broken = failure instanceof SSLException || (failure instanceof SocketException && !unreachable);
+        if (failure instanceof UnknownHostException) {
+            return "the name of its host is unknown";
+        }
+        if (failure instanceof SSLException && failure.getCause() instanceof CertificateException refused) {
+            return "its certificate is not accepted: " + NestedExceptionUtils.getMostSpecificCause(refused).getMessage();
+        }
         return failure.getMessage() + (broken ? certificateAdvice() : "");
     }
 
     private String certificateAdvice() {
         return password != null
                 ? ""
-                : "; if this lasts, check that both certificates are valid and trusted, and that this agent's allows clientAuth";
+                : "; if this lasts, check that both certificates are valid and trusted, and that this side's allows clientAuth";
     }
 
     private @Nullable Download answer(HttpURLConnection connection, boolean waits) throws IOException {
@@ -142,6 +186,7 @@ final class ExportClient implements Link.Network {
                         case HttpURLConnection.HTTP_FORBIDDEN -> "status 403" + certificateAdvice();
                         case HttpURLConnection.HTTP_UNAVAILABLE ->
                             "it is starting or stopping, or is cut off from its cluster";
+                        case HttpURLConnection.HTTP_NOT_FOUND -> "status 404, so there is no export at this URL";
                         default -> "status " + status;
                     });
         }
@@ -149,7 +194,7 @@ final class ExportClient implements Link.Network {
                 InputStream plain =
                         "gzip".equalsIgnoreCase(connection.getContentEncoding()) ? new GZIPInputStream(in) : in) {
             byte[] json = plain.readNBytes(ListedServices.MAX_BYTES + 1);
-            return new Download(connection.getHeaderField(HttpHeaders.ETAG), json, whole);
+            return new Download(connection.getHeaderField("ETag"), json, whole);
         }
     }
 }

@@ -1,4 +1,4 @@
-package io.gossip.agent.clusters;
+package io.gossip.spring.boot.internal.export;
 
 import java.net.Socket;
 import java.security.Principal;

@@ -1,4 +1,4 @@
-package io.gossip.agent.clusters;
+package io.gossip.spring.boot.internal.export;
 
 import java.io.IOException;
 import java.net.Socket;
@@ -18,7 +18,7 @@ import org.springframework.util.ObjectUtils;
 import org.springframework.util.StringUtils;
 
 /**
- * The TLS of an importer. The {@code SSLContext} that Spring Boot makes of a bundle lacks the bundle's options, and applies the
+ * The TLS of an {@link ExportClient}. The {@code SSLContext} that Spring Boot makes of a bundle lacks the bundle's options, and applies the
  * alias of its key just to servers.
  */
 record ClientTls(SSLSocketFactory factory, SslOptions options) {
@@ -38,7 +38,7 @@ record ClientTls(SSLSocketFactory factory, SslOptions options) {
             context.init(keys, bundle.getManagers().getTrustManagers(), null);
             return new ClientTls(context.getSocketFactory(), bundle.getOptions());
         } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("Cannot use the SSL bundle of an import: " + e.getMessage(), e);
+            throw new IllegalStateException("Cannot use the SSL bundle for an export: " + e.getMessage(), e);
         }
     }
 
