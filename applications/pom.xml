@@ -30,6 +30,7 @@
         <module>eureka</module>
         <module>grpc</module>
         <module>kubernetes</module>
+        <module>laptop</module>
         <module>spring-boot-3</module>
         <module>spring-boot-4.0</module>
         <module>swap</module>

@@ -24,14 +24,14 @@ public final class BusyAgent {
             .encryptionKey(Side.EAST.key())
             .start();
 
-    /** The argument is the duration in seconds. */
+    /** The arguments are the duration in seconds, and the number of {@link Laptops} that ask the first agent too. */
     public static void main(String[] args) throws Exception {
         Child.link();
-        new BusyAgent().run(Integer.parseInt(args[0]));
+        new BusyAgent().run(Integer.parseInt(args[0]), args[1]);
         System.exit(0);
     }
 
-    private void run(int seconds) throws Exception {
+    private void run(int seconds, String callers) throws Exception {
         List<String> imports = new ArrayList<>();
         for (int i = 0; i < OtherClusters.CLUSTERS; i++) {
             imports.addAll(Side.imports("c" + i, "billing", Side.WEST.address + ":" + (OtherClusters.FIRST_PORT + i)));
@@ -41,15 +41,18 @@ public final class BusyAgent {
         Side.EAST.agent(1, false, imports);
         Child.await("the agents have joined", 500, () -> member.serf().members().size() == 3);
         Child others = Side.WEST.java("others", OtherClusters.class, List.of());
+        Child laptops = Side.EAST.java("laptops", Laptops.class, List.of(callers));
         deploy(WARM_UP_SECONDS);
 
         others.ask("");
+        laptops.ask("");
         Duration before = agent.info().totalCpuDuration().orElseThrow();
         long bytes = linkBytes();
         Samples delays = deploy(seconds);
         Duration busy = agent.info().totalCpuDuration().orElseThrow().minus(before);
         Samples.print("| from a change in another cluster to a member beside the agents | %s |", delays.secondsWithTail());
         Samples.print("| from a change in this cluster to an importer of another | %s |", others.ask(""));
+        Samples.print("| downloads of %s laptops | %s |", callers, laptops.ask(""));
         Samples.print("| processor time | %.0f %% of a core |", busy.toMillis() / 10.0 / seconds);
         Samples.print("| traffic between this cluster and all others, both directions | %.0f KB/s |", (linkBytes() - bytes) / 1e3 / seconds);
         String status = Files.readString(Path.of("/proc/" + agent.pid() + "/status"));

@@ -1,5 +1,8 @@
 package io.gossip.spring.boot;
 
+import io.gossip.spring.boot.internal.export.RemoteExport;
+import io.gossip.discovery.ServiceInstance;
+import java.util.Map;
 import io.gossip.GossipBuilder;
 import io.gossip.discovery.Catalog;
 import io.gossip.internal.Internal;
@@ -43,6 +46,27 @@ public final class EarlyLookup {
     }
 
     /**
+     * Asks the agents in {@code gossip.remote.urls}.
+     *
+     * @param binder the properties known so far
+     * @return the lists of that cluster, by names that ignore case
+     * @throws io.gossip.runtime.ConfigurationException if a property is invalid
+     * @throws java.io.UncheckedIOException if no agent answers; the message has the reason for each
+     */
+    public static Map<String, List<ServiceInstance>> remote(Binder binder) {
+        RemoteExport export = RemoteCluster.connect(
+                GossipProperties.of(binder).remote(),
+                (name, client) -> client.use(NodeCertificate.bundle(RemoteCluster.BUNDLE, name, binder)));
+        try {
+            return export.download(Map.of());
+        } catch (IOException e) {
+            throw new UncheckedIOException("no agent in gossip.remote.urls answers: " + e.getMessage(), e);
+        } finally {
+            export.close();
+        }
+    }
+
+    /**
      * Logs a warning for each misspelled property, as the start of a node does.
      *
      * @param environment all properties
@@ -61,7 +85,7 @@ public final class EarlyLookup {
         if (settings.seeds().isEmpty() && !settings.joinLocalNodes()) {
             return withoutSeeds;
         }
-        if (OfflineRun.lacksSecrets(properties, bundle -> NodeCertificate.of(bundle, binder))) {
+        if (!properties.remote().isSet() && OfflineRun.lacksSecrets(properties, bundle -> NodeCertificate.of(bundle, binder))) {
             String reason = "no seed was asked, because this build or training run lacks the cluster's secrets";
             throw new UncheckedIOException(reason, new IOException(reason));
         }

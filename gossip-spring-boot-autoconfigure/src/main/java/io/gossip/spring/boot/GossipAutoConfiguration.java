@@ -1,5 +1,8 @@
 package io.gossip.spring.boot;
 
+import io.gossip.spring.boot.internal.export.RemoteLists;
+import io.gossip.spring.boot.internal.export.RemoteExport;
+import org.springframework.boot.ssl.DefaultSslBundleRegistry;
 import io.gossip.CertifiedNames;
 import io.gossip.Gossip;
 import io.gossip.GossipBuilder;
@@ -143,6 +146,11 @@ public final class GossipAutoConfiguration {
                     .info("gossip.enabled is false, so this application joins no cluster and offers no service."
                             + " Its beans for gossip remain, because it was processed ahead of time");
         }
+        if (properties.remote().isSet()) {
+            LoggerFactory.getLogger(GossipAutoConfiguration.class)
+                    .info("gossip.remote.urls is set, so this application calls that cluster, and offers its service on"
+                            + " this machine alone");
+        }
         MemberlistMetrics reports = metrics.getIfAvailable(() -> MemberlistMetrics.NONE);
         GossipBuilder builder = settings.node(bundle -> NodeCertificate.of(bundle, bundles.getIfAvailable()))
                 .connected(properties.enabled() && !NodeConnection.waitsForTheLifecycle() && !emergency.stopsNode())
@@ -234,12 +242,29 @@ public final class GossipAutoConfiguration {
         return new NodeKeeper(node, emergency::stopsNode, lists, System::nanoTime);
     }
 
+    /** Tests and runs whose node is not connected ask no export either. */
+    @Bean(destroyMethod = "stop")
+    @ConditionalOnMissingBean
+    RemoteLists gossipRemoteLists(
+            GossipProperties properties, GossipNode node, SpareLists lists, ObjectProvider<SslBundles> bundles) {
+        RemoteExport export = !properties.remote().isSet() || OfflineRun.isUnderWay(properties)
+                ? null
+                : RemoteCluster.connect(
+                        properties.remote(),
+                        (name, client) -> client.follow(bundles.getIfAvailable(DefaultSslBundleRegistry::new), RemoteCluster.BUNDLE, name));
+        RemoteLists remote = new RemoteLists(export, lists, System::nanoTime);
+        if (node.isConnected()) {
+            remote.start();
+        }
+        return remote;
+    }
+
     // A child context must not disconnect the node of its parent when it closes.
     @Bean
     @ConditionalOnMissingBean
     NodeConnection gossipNodeConnection(
-            GossipNode node, GossipProperties properties, EmergencyFile emergency, NodeKeeper keeper) {
-        return new NodeConnection(node, properties, emergency, keeper);
+            GossipNode node, GossipProperties properties, EmergencyFile emergency, NodeKeeper keeper, RemoteLists remote) {
+        return new NodeConnection(node, properties, emergency, keeper, remote);
     }
 
     /** Not conditional on {@code gossip.ready-members}, which an application that was processed ahead of time gets later. */

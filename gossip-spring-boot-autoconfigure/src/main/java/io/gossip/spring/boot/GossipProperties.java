@@ -68,6 +68,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  *     and it can stop the node.
  * @param readyMembers DNS name that lists the members that are ready, such as a headless service. A starting instance passes
  *     its readiness probe once it is in one cluster with most of them, or there are none. By default it does not wait.
+ * @param remote A cluster that this application calls without being a member.
  */
 @ConfigurationProperties("gossip")
 public record GossipProperties(
@@ -97,7 +98,8 @@ public record GossipProperties(
         @Nullable List<String> allowedNetworks,
         @Nullable String acceptedLabel,
         @Nullable String emergencyFile,
-        @Nullable String readyMembers) {
+        @Nullable String readyMembers,
+        @DefaultValue Remote remote) {
 
     /** Blanks, including the invisible characters in text copied from web pages, and quotes. */
     private static final Pattern AROUND = Pattern.compile("^[\\s\\p{Z}\\p{Cf}\"']+|[\\s\\p{Z}\\p{Cf}\"']+$");
@@ -132,6 +134,7 @@ public record GossipProperties(
      * @param acceptedLabel see above
      * @param emergencyFile see above
      * @param readyMembers see above
+     * @param remote see above
      */
     @ConstructorBinding
     public GossipProperties {
@@ -232,7 +235,8 @@ public record GossipProperties(
                 allowedNetworks,
                 acceptedLabel,
                 null,
-                null);
+                null,
+                new Remote(List.of(), null, null));
     }
 
     /**
@@ -495,6 +499,42 @@ public record GossipProperties(
         Map<String, String> clean = new LinkedHashMap<>(values);
         clean.replaceAll((name, value) -> value.strip());
         return clean;
+    }
+
+    /**
+     * A cluster that this application calls without being a member, for instance from a laptop.
+     *
+     * @param urls Agents that export the cluster, as a comma-separated list of https URLs. With them, the node stays on this
+     *     machine, and ignores the settings with which it would join others.
+     * @param password Password of the export.
+     * @param sslBundle SSL bundle with the truststore for the agents' certificates, and with a client certificate if they need
+     *     one. By default the truststore of the JVM.
+     */
+    public record Remote(
+            @DefaultValue List<String> urls, @Nullable String password, @Nullable String sslBundle) {
+
+        /**
+         * Removes surrounding blanks and quotes. A password may begin or end with a quote, so it loses just a pair.
+         *
+         * @param urls see above
+         * @param password see above
+         * @param sslBundle see above
+         */
+        public Remote {
+            urls = texts(urls);
+            password = password == null ? null : password.strip().replaceFirst("(?s)^([\"'])(.*)\\1$", "$2").strip();
+            sslBundle = textOrNull(sslBundle);
+        }
+
+        boolean isSet() {
+            return !urls.isEmpty();
+        }
+
+        /** Hides the password, and the URLs, into which it may have been put by mistake. */
+        @Override
+        public String toString() {
+            return "Remote[" + urls.size() + " URLs, sslBundle=" + sslBundle + "]";
+        }
     }
 
     /**

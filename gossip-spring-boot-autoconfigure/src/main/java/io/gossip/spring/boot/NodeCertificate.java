@@ -53,14 +53,18 @@ final class NodeCertificate implements Supplier<Credentials> {
 
     /** Reads a bundle before the application context exists. */
     static NodeCertificate of(String name, Binder binder) {
+        return new NodeCertificate(name, bundle(PROPERTY, name, binder));
+    }
+
+    /** Reads the bundle that any property names, before the application context exists. */
+    static SslBundle bundle(String property, String name, Binder binder) {
         String properties = "spring.ssl.bundle.%s." + name;
-        SslBundle bundle = binder.bind(properties.formatted("pem"), PemSslBundleProperties.class)
+        return binder.bind(properties.formatted("pem"), PemSslBundleProperties.class)
                 .map(PropertiesSslBundle::get)
                 .orElseGet(() -> binder.bind(properties.formatted("jks"), JksSslBundleProperties.class)
                         .map(PropertiesSslBundle::get)
                         .orElseThrow(() -> new ConfigurationException(
-                                PROPERTY, "'" + name + "'", "a bundle in spring.ssl.bundle")));
-        return new NodeCertificate(name, bundle);
+                                property, "'" + name + "'", "a bundle in spring.ssl.bundle")));
     }
 
     private void renew(String name, SslBundle bundle) {

@@ -1,5 +1,6 @@
 package io.gossip.spring.boot;
 
+import io.gossip.spring.boot.internal.export.RemoteLists;
 import io.gossip.GossipNode;
 import io.gossip.serf.SerfState;
 import io.gossip.spring.boot.internal.EmergencyFile;
@@ -27,15 +28,17 @@ final class NodeConnection implements SmartLifecycle {
     private final GossipProperties properties;
     private final EmergencyFile emergency;
     private final NodeKeeper keeper;
+    private final RemoteLists remote;
     private volatile List<Poller> pollers = List.of();
     private volatile boolean connects;
     private volatile boolean running;
 
-    NodeConnection(GossipNode node, GossipProperties properties, EmergencyFile emergency, NodeKeeper keeper) {
+    NodeConnection(GossipNode node, GossipProperties properties, EmergencyFile emergency, NodeKeeper keeper, RemoteLists remote) {
         this.node = node;
         this.properties = properties;
         this.emergency = emergency;
         this.keeper = keeper;
+        this.remote = remote;
         this.connects = properties.enabled() && (waitsForTheLifecycle() || emergency.stopsNode());
     }
 
@@ -64,6 +67,9 @@ final class NodeConnection implements SmartLifecycle {
             });
             FailFast.check(node, properties);
         }
+        if (connects) {
+            remote.start();
+        }
         Poller keeping = new Poller("gossip-keeper", PAUSE, keeper::check);
         pollers = emergency.isConfigured()
                 ? List.of(keeping, new Poller("gossip-emergency-file", PAUSE, emergency::read))
@@ -76,6 +82,7 @@ final class NodeConnection implements SmartLifecycle {
     public void stop() {
         running = false;
         pollers.forEach(Poller::stop);
+        remote.stop();
         if (node.isConnected() && node.serf().state() == SerfState.ALIVE) {
             try {
                 NodeCloser.leave(node, properties.leaveTimeout());

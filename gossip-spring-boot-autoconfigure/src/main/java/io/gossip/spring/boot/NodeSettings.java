@@ -87,6 +87,17 @@ record NodeSettings(
         // The seeds get their port here, so that a customizer that moves this node to another port does not move them.
         List<String> seeds =
                 namingProperties(properties, () -> Addresses.withPort(written, Addresses.port("bind", ports.first())));
+        if (properties.remote().isSet()) {
+            boolean elsewhere = Addresses.areElsewhere(seeds);
+            return new NodeSettings(
+                    properties,
+                    LOOPBACK,
+                    ports.first(),
+                    ports.fallback(),
+                    elsewhere ? List.of() : seeds,
+                    elsewhere || properties.seeds() == null,
+                    tags(properties, loadBalancerZone));
+        }
         String bindHost = properties.bindAddress() != null
                 ? unbracketed(properties.bindAddress())
                 : Addresses.areElsewhere(seeds) ? ALL_INTERFACES : LOOPBACK;
@@ -113,6 +124,9 @@ record NodeSettings(
         ifSet(properties.label(), builder::label);
         ifSet(properties.acceptedLabel(), label -> builder.acceptedLabel(label.equalsIgnoreCase("none") ? "" : label));
         ifSet(properties.compressors(), names -> builder.compressors(names.toArray(String[]::new)));
+        if (properties.remote().isSet()) {
+            return builder; // without secrets, so that no protected cluster lets it in
+        }
         if (OfflineRun.lacksSecrets(properties, certificates)) {
             return builder.encryptionKey(OfflineRun.randomKey());
         }
@@ -133,6 +147,9 @@ record NodeSettings(
                 .tags(TagBudget.check(tags))
                 .serf(serf -> serf.keepWhenCutOff(properties.keepInstancesWhenCutOff()));
         ifSet(properties.nodeName(), builder::name);
+        if (properties.remote().isSet()) {
+            return builder; // the other settings tie it to a network
+        }
         ifSet(properties.advertiseAddress(), host -> builder.advertise(host, properties.advertisePort()));
         ifSet(properties.snapshotFile(), file -> builder.snapshotFile(Path.of(file)));
         ifSet(

@@ -38,7 +38,7 @@ final class PropertyRules {
                     "gossip.advertise-port", properties.advertisePort(), "set together with gossip.advertise-address");
         }
         notEmpty("gossip.label", properties.label());
-        if (!OfflineRun.isUnderWay(properties)) {
+        if (!OfflineRun.isUnderWay(properties) && !properties.remote().isSet()) {
             notEmpty("gossip.ssl.bundle", properties.ssl().bundle());
             notEmpty("gossip.encryption.keyring-file", properties.encryption().keyringFile());
         }

@@ -119,22 +119,23 @@ public final class GossipEndpointAutoConfiguration {
     }
 
     /**
-     * Hides the key even if the endpoints may show values: both properties and variables with its name, and any value
+     * Hides the key, and the password of a remote cluster, even if the endpoints may show values: both properties and variables with its name, and any value
      * that contains it, such as the variable it was taken from, a command line or a JSON text.
      */
     @Bean
     SanitizingFunction gossipKeySanitizingFunction(GossipProperties properties) {
         String secret = properties.encryption().key();
-        return data ->
-                isNameOfTheKey(data.getKey()) || contains(data.getValue(), secret) ? data.withSanitizedValue() : data;
+        String password = properties.remote().password();
+        return data -> isNameOfASecret(data.getKey()) || contains(data.getValue(), secret) || contains(data.getValue(), password)
+                ? data.withSanitizedValue() : data;
     }
 
     private static AvoidedInstances orNone(ObjectProvider<AvoidedInstances> avoided) {
         return avoided.getIfAvailable(() -> List::of);
     }
 
-    private static boolean isNameOfTheKey(String name) {
-        return PUNCTUATION.matcher(name).replaceAll("").equalsIgnoreCase("gossipencryptionkey");
+    private static boolean isNameOfASecret(String name) {
+        return PUNCTUATION.matcher(name).replaceAll("").matches("(?i)gossip(encryptionkey|remotepassword)");
     }
 
     private static boolean contains(@Nullable Object value, @Nullable String secret) {

@@ -1,5 +1,6 @@
 package io.gossip.spring.boot.actuate;
 
+import io.gossip.spring.boot.internal.export.RemoteLists;
 import io.gossip.GossipNode;
 import io.gossip.spring.boot.GossipAutoConfiguration;
 import io.gossip.spring.boot.internal.EmergencyFile;
@@ -24,11 +25,12 @@ public final class GossipHealthContributorAutoConfiguration {
     @Bean
     @ConditionalOnMissingBean(name = {"gossipHealthIndicator", "gossipHealthContributor"})
     HealthContributor gossipHealthContributor(
-            GossipNode node, Environment environment, EmergencyFile emergency, NodeKeeper keeper) {
+            GossipNode node, Environment environment, EmergencyFile emergency, NodeKeeper keeper, RemoteLists remote) {
         boolean downWhenIsolated =
                 environment.getProperty("management.health.gossip.down-when-isolated", Boolean.class, false);
         return new GossipHealthIndicator(node, downWhenIsolated, health -> {
             Optional.ofNullable(emergency.status()).ifPresent(status -> health.withDetail("emergencyFile", status));
+            Optional.ofNullable(remote.trouble()).ifPresent(why -> health.withDetail("remote", why));
             Optional.ofNullable(keeper.trouble())
                     .ifPresent(why -> health.down().withDetail("error", "The node cannot start again: " + why));
         });

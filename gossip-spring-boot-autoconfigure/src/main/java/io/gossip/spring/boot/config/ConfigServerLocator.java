@@ -31,7 +31,7 @@ import org.springframework.core.env.ConfigurableEnvironment;
  * its own node. If the cluster has no config server, another registry is asked, if there is one.
  *
  * <p>The emergency file comes first, or no application could start during an emergency. If it stops the node, the seeds are
- * not asked.
+ * not asked. An application that calls a cluster from outside asks its export if this machine has no config server.
  *
  * <p>A test that joins no cluster does not ask the seeds either; see {@link ServerOfATest}.
  *
@@ -137,8 +137,18 @@ final class ConfigServerLocator
         if (!listed.isEmpty() || emergency.stopsNode()) {
             return new Servers(wrap(listed), "the emergency file stops the node, and does not list it");
         }
+        Servers near = asking(() -> Servers.of(EarlyLookup.services(binder, serviceId), serviceId));
+        if (!near.instances.isEmpty() || !settings.enabled() || settings.remote().urls().isEmpty()) {
+            return near;
+        }
+        return asking(() -> new Servers(
+                wrap(EarlyLookup.remote(binder).getOrDefault(serviceId, List.of())),
+                "the agents in gossip.remote.urls do not export it"));
+    }
+
+    private static Servers asking(Supplier<Servers> question) {
         try {
-            return Servers.of(EarlyLookup.services(binder, serviceId), serviceId);
+            return question.get();
         } catch (UncheckedIOException e) {
             return new Servers(List.of(), String.valueOf(e.getMessage()));
         }

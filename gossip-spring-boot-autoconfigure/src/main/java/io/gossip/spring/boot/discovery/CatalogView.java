@@ -35,7 +35,7 @@ import org.springframework.cloud.client.ServiceInstance;
  * Instances whose host cannot be part of a URL are left out, or the callers would get an exception.
  *
  * <p>The emergency file's lists precede the catalog, which is not even read for them. Lists that were kept when the node
- * stopped follow it; see {@link SpareLists}.
+ * stopped follow it, and then those of a remote cluster; see {@link SpareLists}.
  *
  * <p>A catalog and its lists stay the same objects until they change, so identity tells whether a conversion is current.
  * Two threads that find it outdated both convert; the results are equal.
@@ -66,7 +66,8 @@ public final class CatalogView {
     private record Spare(
             SpareLists.Lists source,
             Map<String, List<ServiceInstance>> replacing,
-            Map<String, List<ServiceInstance>> kept) {}
+            Map<String, List<ServiceInstance>> kept,
+            Map<String, List<ServiceInstance>> remote) {}
 
     private final ServiceCatalog catalog;
     private final SpareLists spareLists;
@@ -126,7 +127,13 @@ public final class CatalogView {
             return replacing;
         }
         List<ServiceInstance> offered = offered(service);
-        return offered.isEmpty() ? spare().kept.getOrDefault(service, offered) : offered;
+        if (!offered.isEmpty()) {
+            return offered;
+        }
+        Spare more = spare();
+        List<ServiceInstance> remote = more.remote.get(service);
+        // Until the node has joined, a copy of the service on this machine may still turn up.
+        return more.kept.getOrDefault(service, remote == null || isJoining() ? offered : remote);
     }
 
     /** The instances of a service in the emergency file; null if it has none. */
@@ -140,7 +147,7 @@ public final class CatalogView {
         SpareLists.Lists now = spareLists.current();
         Spare known = spare;
         if (known == null || known.source != now) {
-            known = new Spare(now, convert(now.replacing()), convert(now.kept()));
+            known = new Spare(now, convert(now.replacing()), convert(now.kept()), convert(now.remote()));
             spare = known;
         }
         return known;
@@ -188,13 +195,14 @@ public final class CatalogView {
      */
     public List<String> services() {
         Spare more = spare();
-        if (more.replacing.isEmpty() && more.kept.isEmpty()) {
+        if (more.replacing.isEmpty() && more.kept.isEmpty() && more.remote.isEmpty()) {
             return offeredServices();
         }
         Set<String> all = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
         all.addAll(offeredServices());
         all.addAll(more.replacing.keySet());
         all.addAll(more.kept.keySet());
+        all.addAll(more.remote.keySet());
         return all.stream().sorted().toList();
     }
 

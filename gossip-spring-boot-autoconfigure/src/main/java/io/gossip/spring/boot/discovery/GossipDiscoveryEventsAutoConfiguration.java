@@ -1,5 +1,7 @@
 package io.gossip.spring.boot.discovery;
 
+import io.gossip.spring.boot.internal.export.RemoteLists;
+import java.util.concurrent.CompletableFuture;
 import io.gossip.GossipNode;
 import io.gossip.discovery.ServiceCatalog;
 import io.gossip.serf.Serf;
@@ -34,8 +36,11 @@ public final class GossipDiscoveryEventsAutoConfiguration {
 
     @Bean
     @ConditionalOnMissingBean
-    CatalogView gossipCatalogView(ServiceCatalog catalog, SpareLists lists, GossipNode node) {
-        return new CatalogView(catalog, lists, () -> node.firstJoin(FIRST_JOIN_LIMIT));
+    CatalogView gossipCatalogView(ServiceCatalog catalog, SpareLists lists, GossipNode node, RemoteLists remote) {
+        return new CatalogView(catalog, lists, () -> {
+            CompletableFuture<?> join = node.firstJoin(FIRST_JOIN_LIMIT);
+            return remote.firstAnswer().isDone() ? join : CompletableFuture.allOf(join, remote.firstAnswer());
+        });
     }
 
     @Bean

@@ -19,7 +19,7 @@ public final class Poller {
     private final Thread thread;
     private volatile boolean stopped;
 
-    /** Starts the thread, which pauses first. */
+    /** Starts the thread, which runs the task at once. */
     public Poller(String name, Duration pause, Runnable task) {
         long nanos = pause.toNanos();
         thread = new DaemonThreadFactory(name).newThread(() -> repeat(nanos, task));
@@ -29,7 +29,7 @@ public final class Poller {
     private void repeat(long nanos, Runnable task) {
         Throwable unreported = null;
         boolean failing = false;
-        for (LockSupport.parkNanos(nanos); !stopped; LockSupport.parkNanos(nanos)) {
+        for (; !stopped; LockSupport.parkNanos(nanos)) {
             try {
                 Thread.interrupted(); // or it would never pause again
                 if (unreported != null) { // in the handler, the log could fail for the same reason
@@ -49,10 +49,15 @@ public final class Poller {
         }
     }
 
-    /** Waits a few seconds for a run that has begun. It does not interrupt, because that closes the task's files. */
-    public void stop() {
+    /** Lets a run that has begun end by itself. It does not interrupt, because that closes the task's files. */
+    public void cancel() {
         stopped = true;
         LockSupport.unpark(thread);
+    }
+
+    /** Cancels, and waits a few seconds for a run that has begun. */
+    public void stop() {
+        cancel();
         try {
             thread.join(PATIENCE_MILLIS);
         } catch (InterruptedException e) {

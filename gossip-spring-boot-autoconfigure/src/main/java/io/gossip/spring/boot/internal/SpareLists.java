@@ -22,11 +22,12 @@ public final class SpareLists {
      *
      * @param replacing those of the emergency file, which precede all registries
      * @param kept those from before the node was stopped or replaced
+     * @param remote those of a cluster that this application calls from outside
      */
-    public record Lists(Map<String, List<ServiceInstance>> replacing, Map<String, List<ServiceInstance>> kept) {}
+    public record Lists(Map<String, List<ServiceInstance>> replacing, Map<String, List<ServiceInstance>> kept, Map<String, List<ServiceInstance>> remote) {}
 
     private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
-    private volatile Lists lists = new Lists(Map.of(), Map.of());
+    private volatile Lists lists = new Lists(Map.of(), Map.of(), Map.of());
 
     /** The same object until a list changes. */
     public Lists current() {
@@ -68,13 +69,21 @@ public final class SpareLists {
         set(lists.replacing, kept);
     }
 
+    /** Replaces the lists of the remote cluster. */
+    public synchronized void remote(Map<String, List<ServiceInstance>> remote) {
+        set(new Lists(lists.replacing, lists.kept, Map.copyOf(remote)));
+    }
+
     /** Drops all kept lists. */
     public synchronized void releaseAll() {
         set(lists.replacing, Map.of());
     }
 
     private void set(Map<String, List<ServiceInstance>> replacing, Map<String, List<ServiceInstance>> kept) {
-        Lists next = new Lists(Map.copyOf(replacing), Map.copyOf(kept));
+        set(new Lists(Map.copyOf(replacing), Map.copyOf(kept), lists.remote));
+    }
+
+    private void set(Lists next) {
         if (!next.equals(lists)) {
             lists = next;
             listeners.forEach(Runnable::run);

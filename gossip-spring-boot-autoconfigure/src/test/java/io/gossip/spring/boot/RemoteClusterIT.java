@@ -1,0 +1,201 @@
+package io.gossip.spring.boot;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.awaitility.Awaitility;
+import org.awaitility.core.ConditionFactory;
+import com.sun.net.httpserver.HttpsConfigurator;
+import com.sun.net.httpserver.HttpsServer;
+import io.gossip.Gossip;
+import io.gossip.GossipNode;
+import io.gossip.spring.boot.discovery.GossipDiscoveryClientAutoConfiguration;
+import io.gossip.spring.boot.discovery.GossipDiscoveryEventsAutoConfiguration;
+import io.gossip.spring.boot.internal.export.RemoteLists;
+import io.gossip.testing.Authority;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.time.Duration;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.springframework.boot.autoconfigure.AutoConfigurations;
+import org.springframework.boot.ssl.DefaultSslBundleRegistry;
+import org.springframework.boot.ssl.SslBundle;
+import org.springframework.boot.ssl.SslBundles;
+import org.springframework.boot.ssl.pem.PemSslStoreBundle;
+import org.springframework.boot.ssl.pem.PemSslStoreDetails;
+import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.cloud.client.ServiceInstance;
+import org.springframework.cloud.client.discovery.DiscoveryClient;
+import org.springframework.context.ApplicationContext;
+
+/** An application with {@code gossip.remote.*}, and a server on loopback in place of the agent. */
+class RemoteClusterIT {
+
+    private static final String KEY = Base64.getEncoder().encodeToString(new byte[32]);
+
+    private final AtomicInteger requests = new AtomicInteger();
+    private HttpsServer agent;
+    private String url;
+    private ApplicationContextRunner laptop;
+
+    @BeforeEach
+    void export() throws IOException {
+        Authority authority = new Authority("test");
+        Authority.Identity identity = authority.issueFor(Authority.newKeys("EC", 256), "localhost");
+        SslBundle bundle = SslBundle.of(new PemSslStoreBundle(
+                PemSslStoreDetails.forCertificate(identity.certificatePem()).withPrivateKey(identity.keyPem()),
+                PemSslStoreDetails.forCertificate(authority.pem())));
+        agent = HttpsServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        agent.setHttpsConfigurator(new HttpsConfigurator(bundle.createSslContext()));
+        agent.createContext("/v1/services", exchange -> {
+            requests.incrementAndGet();
+            String right = "Basic " + Base64.getEncoder().encodeToString("importer:sesame'".getBytes(UTF_8));
+            boolean allowed = right.equals(exchange.getRequestHeaders().getFirst("Authorization"));
+            exchange.sendResponseHeaders(allowed ? 200 : 401, 0);
+            exchange.getResponseBody().write("""
+                    { "services": { "billing": [ { "host": "far", "port": 80 } ] } }""".getBytes(UTF_8));
+            exchange.close();
+        });
+        agent.start();
+        url = "https://localhost:" + agent.getAddress().getPort();
+        laptop = new ApplicationContextRunner()
+                .withConfiguration(AutoConfigurations.of(
+                        GossipAutoConfiguration.class,
+                        GossipDiscoveryEventsAutoConfiguration.class,
+                        GossipDiscoveryClientAutoConfiguration.class))
+                .withBean(SslBundles.class, () -> new DefaultSslBundleRegistry("test", bundle))
+                .withPropertyValues(
+                        "gossip.bind-port=0",
+                        "gossip.seeds=",
+                        "gossip.remote.urls=" + url,
+                        "gossip.remote.password=\"sesame'\"",
+                        "gossip.remote.ssl-bundle=test");
+    }
+
+    @AfterEach
+    void stop() {
+        agent.stop(0);
+    }
+
+    @Test
+    void findsTheServiceAndACopyOnThisMachineTakesItsCallsWhileItRuns() {
+        laptop.run(context -> {
+            soon().untilAsserted(() -> assertThat(ports(context)).containsExactly(80));
+            assertThat(context.getBean(DiscoveryClient.class).getServices()).containsExactly("billing");
+
+            try (GossipNode copy = Gossip.builder()
+                    .bind("127.0.0.1", 0)
+                    .seeds(context.getBean(GossipNode.class).advertisedAddress().toString())
+                    .tags(Map.of("service", "billing", "port", "81"))
+                    .start()) {
+                assertThat(copy.isConnected()).isTrue();
+                soon().untilAsserted(() -> assertThat(ports(context)).containsExactly(81));
+            }
+            soon().untilAsserted(() -> assertThat(ports(context)).containsExactly(80));
+        });
+    }
+
+    @Test
+    void theNodeNeverLeavesThisMachineWhateverItsSettings() {
+        try (GossipNode member = Gossip.builder().bind("127.0.0.1", 0).joinLocalNodes(false).encryptionKey(KEY).start()) {
+            laptop.withPropertyValues(
+                            "gossip.seeds=" + member.advertisedAddress(),
+                            "gossip.encryption.key=" + KEY,
+                            "gossip.bind-address=0.0.0.0",
+                            "gossip.advertise-address=127.0.0.9",
+                            "gossip.fail-fast=true")
+                    .run(context -> {
+                        GossipNode node = context.getBean(GossipNode.class);
+                        assertThat(node.firstJoin(Duration.ofMinutes(1)).join()).isPresent();
+                        assertThat(node.localAddress().getAddress().isLoopbackAddress()).isTrue();
+                        assertThat(node.advertisedAddress().toString()).startsWith("127.0.0.1:");
+                        assertThat(member.serf().members()).hasSize(1);
+                    });
+        }
+    }
+
+    @Test
+    void startsWithTheEmptyKeyOfAVariableThatTheLaptopLacks() {
+        laptop.withPropertyValues("gossip.encryption.key=", "gossip.ssl.bundle=")
+                .run(context -> soon().untilAsserted(() -> assertThat(ports(context)).containsExactly(80)));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "gossip.remote.password=other, the password is missing or wrong",
+        "gossip.remote.ssl-bundle=, its certificate is not accepted",
+        "gossip.remote.urls=URL/wrong, there is no export at this URL",
+        "gossip.remote.urls=BY_ADDRESS, its certificate is not accepted"
+    })
+    void aWrongSettingIsNamedAndTheApplicationStarts(String setting, String cause) {
+        laptop.withPropertyValues(setting.replace("URL", url).replace("BY_ADDRESS", url.replace("localhost", "127.0.0.1")))
+                .run(context -> {
+                    assertThat(ports(context)).isEmpty();
+                    soon().untilAsserted(() -> assertThat(context.getBean(RemoteLists.class).trouble())
+                            .contains(cause)
+                            .doesNotContain("sesame"));
+                });
+    }
+
+    @Test
+    void aLookUpWaitsForTheFirstAnswerButNotUntilASilentAgentTimesOut() throws IOException {
+        try (ServerSocket silent = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            laptop.withPropertyValues("gossip.remote.urls=https://localhost:" + silent.getLocalPort())
+                    .run(context -> {
+                        assertThat(ports(context)).isEmpty();
+                        assertThat(context.getBean(RemoteLists.class).firstAnswer().getNow(null))
+                                .as("it has waited for the limit, and not for the request")
+                                .isEqualTo(false);
+                    });
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "gossip.remote.urls=http://a|gossip.remote.urls[0]",
+                "gossip.remote.urls=https://me:secret,secret@a|a URL with a user",
+                "gossip.remote.password=|gossip.remote.password",
+                "gossip.remote.password=secret${MISSING}|unresolved",
+                "gossip.remote.ssl-bundle=other|gossip.remote.ssl-bundle"
+            })
+    void anInvalidSettingStopsTheStartAndNeverShowsAPassword(String setting, String message) {
+        laptop.withPropertyValues(setting)
+                .run(context -> assertThat(context)
+                        .getFailure()
+                        .rootCause()
+                        .hasMessageContaining(message)
+                        .hasMessageNotContaining("secret"));
+    }
+
+    @Test
+    void anApplicationThatJoinsNoClusterAsksNoAgent() {
+        laptop.withBean(GossipBuilderCustomizer.class, () -> builder -> builder.connected(false))
+                .run(context -> {
+                    assertThat(ports(context)).isEmpty();
+                    assertThat(requests).hasValue(0);
+                    assertThat(context.getBean(GossipProperties.class).toString()).doesNotContain("sesame");
+                });
+    }
+
+    private static ConditionFactory soon() {
+        return Awaitility.await().atMost(Duration.ofMinutes(1));
+    }
+
+    private static List<Integer> ports(ApplicationContext context) {
+        return context.getBean(DiscoveryClient.class).getInstances("billing").stream()
+                .map(ServiceInstance::getPort)
+                .toList();
+    }
+}

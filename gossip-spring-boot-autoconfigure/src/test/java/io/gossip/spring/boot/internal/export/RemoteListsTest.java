@@ -1,0 +1,182 @@
+package io.gossip.spring.boot.internal.export;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.gossip.discovery.ServiceInstance;
+import io.gossip.spring.boot.LoggedWarnings;
+import io.gossip.spring.boot.internal.SpareLists;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.URI;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The agents are named a and b. A request to an agent without an answer is refused. */
+class RemoteListsTest implements Exporters {
+
+    private final Map<String, Download> answers = new HashMap<>();
+    private final List<String> asked = new ArrayList<>();
+    private final SpareLists lists = new SpareLists();
+    private List<InetAddress> addressesOfB = List.of();
+    private int neverRun;
+    private long nanos;
+
+    private final RemoteExport export =
+            new RemoteExport(List.of(URI.create("https://a"), URI.create("https://b")), this, task -> {
+                if (neverRun-- <= 0) {
+                    task.run();
+                }
+            });
+    private final RemoteLists remote = new RemoteLists(export, lists, () -> nanos);
+
+    @Test
+    void followsOneAgentAndChangesToAnotherInTheSamePoll() {
+        answers.put("a", whole("1"));
+        answers.put("b", whole("1"));
+        assertThat(poll()).containsExactly("1");
+
+        asked.clear();
+        answers.put("a", whole("2"));
+        assertThat(poll()).containsExactly("2");
+        assertThat(asked).containsExactly("a");
+
+        answers.remove("a");
+        answers.put("b", whole("3"));
+        assertThat(poll()).containsExactly("3");
+        assertThat(remote.trouble()).isNull();
+    }
+
+    @Test
+    void aSilentAgentDoesNotDelayTheOthers() {
+        neverRun = 1;
+        answers.put("b", whole("1"));
+
+        assertThat(poll()).containsExactly("1");
+    }
+
+    @Test
+    void asksEachAddressOfAName() throws IOException {
+        addressesOfB = List.of(InetAddress.getByAddress(new byte[] {10, 0, 0, 1}), InetAddress.getByAddress(new byte[] {10, 0, 0, 2}));
+        answers.put("10.0.0.2", whole("1"));
+
+        assertThat(poll()).containsExactly("1");
+    }
+
+    @Test
+    void agentsThatHaveJustRestartedNeverRemoveAnInstance() {
+        answers.put("a", whole("old"));
+        poll();
+
+        answers.put("a", new Download(null, json("{'live':{}}"), false));
+        assertThat(poll()).containsExactly("old");
+        answers.put("b", new Download(null, json("{'live':" + billing("new") + "}"), false));
+        assertThat(poll()).containsExactly("old", "new");
+
+        answers.put("b", whole("new"));
+        assertThat(poll()).containsExactly("new");
+    }
+
+    @Test
+    void keepsItsListsForAnHourWithoutAnAnswerAndWarnsOnce() {
+        answers.put("a", whole("1"));
+        poll();
+        answers.clear();
+
+        assertThat(LoggedWarnings.of(RemoteLists.class, this::poll)).contains("https://a: refused; https://b: refused");
+        nanos += RemoteLists.KEPT_FOR.minus(Duration.ofSeconds(1)).toNanos();
+        assertThat(LoggedWarnings.of(RemoteLists.class, () -> assertThat(poll()).containsExactly("1")))
+                .isEmpty();
+        nanos += Duration.ofSeconds(1).toNanos();
+        assertThat(poll()).isEmpty();
+
+        answers.put("b", whole("1"));
+        assertThat(poll()).containsExactly("1");
+        assertThat(remote.trouble()).isNull();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "<html>", "{}", "{'live':{}}", "{'services':{'billing':[", "TOO MANY"})
+    void aBadAnswerNeverReplacesTheLists(String answer) {
+        answers.put("a", whole("1"));
+        poll();
+        String[] ids = IntStream.rangeClosed(0, MAX_INSTANCES).mapToObj(Integer::toString).toArray(String[]::new);
+
+        answers.put("a", answer.equals("TOO MANY") ? whole(ids) : new Download(null, json(answer), true));
+
+        assertThat(poll()).containsExactly("1");
+        assertThat(remote.trouble()).contains("https://a: it");
+    }
+
+    @Test
+    void leavesOutZonesAndNamesThatAreNoNames() {
+        answers.put("a", new Download(null, json("""
+                {'services':{'billing':[{'host':'h','port':80,'metadata':{'zone':'a','weight':'2'}}],
+                 'a)+T(x':[{'host':'h','port':80}], 'empty':[]}}"""), true));
+        poll();
+
+        assertThat(lists.current().remote()).containsOnlyKeys("billing");
+        assertThat(lists.current().remote().get("billing").get(0).metadata()).isEqualTo(Map.of("weight", "2"));
+    }
+
+    @Test
+    void anUnchangedAnswerTellsNoListener() {
+        AtomicInteger changes = new AtomicInteger();
+        lists.onChange(changes::incrementAndGet);
+
+        for (int i = 0; i < 3; i++) {
+            answers.put("a", whole("1"));
+            poll();
+        }
+
+        assertThat(changes).hasValue(1);
+    }
+
+    private List<String> poll() {
+        remote.poll(export);
+        return lists.current().remote().getOrDefault("billing", List.of()).stream()
+                .map(ServiceInstance::instanceId)
+                .toList();
+    }
+
+    @Override
+    public List<InetAddress> addressesOf(URI url) {
+        return url.getHost().equals("b") ? addressesOfB : List.of();
+    }
+
+    @Override
+    public Requests to(URI url, InetAddress address) {
+        String agent = address == null ? url.getHost() : address.getHostAddress();
+        return known -> {
+            asked.add(known == null ? agent : "a request that holds a thread of the agent");
+            if (!answers.containsKey(agent)) {
+                throw new IOException("refused");
+            }
+            return answers.get(agent);
+        };
+    }
+
+    private static Download whole(String... ids) {
+        return new Download(null, json("{'services':" + billing(ids) + "}"), true);
+    }
+
+    private static String billing(String... ids) {
+        return Stream.of(ids)
+                .map(id -> "{'id':'" + id + "','host':'h','port':80}")
+                .collect(Collectors.joining(",", "{'billing':[", "]}"));
+    }
+
+    private static byte[] json(String text) {
+        return text.replace('\'', '"').getBytes(UTF_8);
+    }
+}
