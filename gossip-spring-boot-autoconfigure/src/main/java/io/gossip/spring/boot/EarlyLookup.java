@@ -1,15 +1,15 @@
 package io.gossip.spring.boot;
 
-import io.gossip.spring.boot.internal.export.RemoteExport;
-import io.gossip.discovery.ServiceInstance;
-import java.util.Map;
 import io.gossip.GossipBuilder;
 import io.gossip.discovery.Catalog;
+import io.gossip.discovery.ServiceInstance;
 import io.gossip.internal.Internal;
 import io.gossip.serf.Member;
+import io.gossip.spring.boot.internal.export.RemoteExport;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Function;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.core.env.Environment;
@@ -85,7 +85,8 @@ public final class EarlyLookup {
         if (settings.seeds().isEmpty() && !settings.joinLocalNodes()) {
             return withoutSeeds;
         }
-        if (!properties.remote().isSet() && OfflineRun.lacksSecrets(properties, bundle -> NodeCertificate.of(bundle, binder))) {
+        if (!properties.remote().isSet()
+                && OfflineRun.lacksSecrets(properties, bundle -> NodeCertificate.of(bundle, binder))) {
             String reason = "no seed was asked, because this build or training run lacks the cluster's secrets";
             throw new UncheckedIOException(reason, new IOException(reason));
         }

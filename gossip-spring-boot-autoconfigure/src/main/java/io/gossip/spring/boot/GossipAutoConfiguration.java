@@ -1,8 +1,5 @@
 package io.gossip.spring.boot;
 
-import io.gossip.spring.boot.internal.export.RemoteLists;
-import io.gossip.spring.boot.internal.export.RemoteExport;
-import org.springframework.boot.ssl.DefaultSslBundleRegistry;
 import io.gossip.CertifiedNames;
 import io.gossip.Gossip;
 import io.gossip.GossipBuilder;
@@ -14,10 +11,12 @@ import io.gossip.spring.boot.event.GossipEventPublisher;
 import io.gossip.spring.boot.event.GossipQueryHandler;
 import io.gossip.spring.boot.event.GossipSubscriptions;
 import io.gossip.spring.boot.internal.EmergencyFile;
-import io.gossip.spring.boot.internal.MisspelledProperties;
 import io.gossip.spring.boot.internal.GatedReadiness;
+import io.gossip.spring.boot.internal.MisspelledProperties;
 import io.gossip.spring.boot.internal.NodeKeeper;
 import io.gossip.spring.boot.internal.SpareLists;
+import io.gossip.spring.boot.internal.export.RemoteExport;
+import io.gossip.spring.boot.internal.export.RemoteLists;
 import io.gossip.transport.AddressLookup;
 import io.gossip.transport.TransportFactory;
 import io.gossip.wire.CodecFactory;
@@ -42,6 +41,7 @@ import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.health.application.ReadinessStateHealthIndicator;
 import org.springframework.boot.health.contributor.HealthIndicator;
+import org.springframework.boot.ssl.DefaultSslBundleRegistry;
 import org.springframework.boot.ssl.SslBundles;
 import org.springframework.cloud.commons.util.InetUtils;
 import org.springframework.context.ApplicationEventPublisher;
@@ -251,7 +251,8 @@ public final class GossipAutoConfiguration {
                 ? null
                 : RemoteCluster.connect(
                         properties.remote(),
-                        (name, client) -> client.follow(bundles.getIfAvailable(DefaultSslBundleRegistry::new), RemoteCluster.BUNDLE, name));
+                        (name, client) -> client.follow(
+                                bundles.getIfAvailable(DefaultSslBundleRegistry::new), RemoteCluster.BUNDLE, name));
         RemoteLists remote = new RemoteLists(export, lists, System::nanoTime);
         if (node.isConnected()) {
             remote.start();
@@ -263,7 +264,11 @@ public final class GossipAutoConfiguration {
     @Bean
     @ConditionalOnMissingBean
     NodeConnection gossipNodeConnection(
-            GossipNode node, GossipProperties properties, EmergencyFile emergency, NodeKeeper keeper, RemoteLists remote) {
+            GossipNode node,
+            GossipProperties properties,
+            EmergencyFile emergency,
+            NodeKeeper keeper,
+            RemoteLists remote) {
         return new NodeConnection(node, properties, emergency, keeper, remote);
     }
 

@@ -511,7 +511,9 @@ public record GossipProperties(
      *     one. By default the truststore of the JVM.
      */
     public record Remote(
-            @DefaultValue List<String> urls, @Nullable String password, @Nullable String sslBundle) {
+            @DefaultValue List<String> urls,
+            @Nullable String password,
+            @Nullable String sslBundle) {
 
         /**
          * Removes surrounding blanks and quotes. A password may begin or end with a quote, so it loses just a pair.
@@ -522,7 +524,11 @@ public record GossipProperties(
          */
         public Remote {
             urls = texts(urls);
-            password = password == null ? null : password.strip().replaceFirst("(?s)^([\"'])(.*)\\1$", "$2").strip();
+            password = password == null
+                    ? null
+                    : password.strip()
+                            .replaceFirst("(?s)^([\"'])(.*)\\1$", "$2")
+                            .strip();
             sslBundle = textOrNull(sslBundle);
         }
 

@@ -1,11 +1,11 @@
 package io.gossip.spring.boot;
 
-import io.gossip.spring.boot.internal.export.RemoteLists;
 import io.gossip.GossipNode;
 import io.gossip.serf.SerfState;
 import io.gossip.spring.boot.internal.EmergencyFile;
 import io.gossip.spring.boot.internal.NodeKeeper;
 import io.gossip.spring.boot.internal.Poller;
+import io.gossip.spring.boot.internal.export.RemoteLists;
 import java.time.Duration;
 import java.util.List;
 import org.springframework.context.SmartLifecycle;
@@ -33,7 +33,12 @@ final class NodeConnection implements SmartLifecycle {
     private volatile boolean connects;
     private volatile boolean running;
 
-    NodeConnection(GossipNode node, GossipProperties properties, EmergencyFile emergency, NodeKeeper keeper, RemoteLists remote) {
+    NodeConnection(
+            GossipNode node,
+            GossipProperties properties,
+            EmergencyFile emergency,
+            NodeKeeper keeper,
+            RemoteLists remote) {
         this.node = node;
         this.properties = properties;
         this.emergency = emergency;

@@ -46,6 +46,7 @@ final class RemoteCluster {
             bundles.accept(settings.sslBundle(), client);
         }
         DaemonThreadFactory threads = new DaemonThreadFactory("gossip-remote-request");
-        return new RemoteExport(urls, client, request -> threads.newThread(request).start());
+        return new RemoteExport(
+                urls, client, request -> threads.newThread(request).start());
     }
 }

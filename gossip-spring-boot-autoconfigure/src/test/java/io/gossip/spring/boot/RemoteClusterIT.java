@@ -3,8 +3,6 @@ package io.gossip.spring.boot;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.awaitility.Awaitility;
-import org.awaitility.core.ConditionFactory;
 import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsServer;
 import io.gossip.Gossip;
@@ -22,6 +20,8 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.awaitility.Awaitility;
+import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -107,7 +107,11 @@ class RemoteClusterIT {
 
     @Test
     void theNodeNeverLeavesThisMachineWhateverItsSettings() {
-        try (GossipNode member = Gossip.builder().bind("127.0.0.1", 0).joinLocalNodes(false).encryptionKey(KEY).start()) {
+        try (GossipNode member = Gossip.builder()
+                .bind("127.0.0.1", 0)
+                .joinLocalNodes(false)
+                .encryptionKey(KEY)
+                .start()) {
             laptop.withPropertyValues(
                             "gossip.seeds=" + member.advertisedAddress(),
                             "gossip.encryption.key=" + KEY,
@@ -117,7 +121,8 @@ class RemoteClusterIT {
                     .run(context -> {
                         GossipNode node = context.getBean(GossipNode.class);
                         assertThat(node.firstJoin(Duration.ofMinutes(1)).join()).isPresent();
-                        assertThat(node.localAddress().getAddress().isLoopbackAddress()).isTrue();
+                        assertThat(node.localAddress().getAddress().isLoopbackAddress())
+                                .isTrue();
                         assertThat(node.advertisedAddress().toString()).startsWith("127.0.0.1:");
                         assertThat(member.serf().members()).hasSize(1);
                     });
@@ -127,7 +132,8 @@ class RemoteClusterIT {
     @Test
     void startsWithTheEmptyKeyOfAVariableThatTheLaptopLacks() {
         laptop.withPropertyValues("gossip.encryption.key=", "gossip.ssl.bundle=")
-                .run(context -> soon().untilAsserted(() -> assertThat(ports(context)).containsExactly(80)));
+                .run(context ->
+                        soon().untilAsserted(() -> assertThat(ports(context)).containsExactly(80)));
     }
 
     @ParameterizedTest
@@ -138,10 +144,12 @@ class RemoteClusterIT {
         "gossip.remote.urls=BY_ADDRESS, its certificate is not accepted"
     })
     void aWrongSettingIsNamedAndTheApplicationStarts(String setting, String cause) {
-        laptop.withPropertyValues(setting.replace("URL", url).replace("BY_ADDRESS", url.replace("localhost", "127.0.0.1")))
+        laptop.withPropertyValues(
+                        setting.replace("URL", url).replace("BY_ADDRESS", url.replace("localhost", "127.0.0.1")))
                 .run(context -> {
                     assertThat(ports(context)).isEmpty();
-                    soon().untilAsserted(() -> assertThat(context.getBean(RemoteLists.class).trouble())
+                    soon().untilAsserted(() -> assertThat(
+                                    context.getBean(RemoteLists.class).trouble())
                             .contains(cause)
                             .doesNotContain("sesame"));
                 });
@@ -153,7 +161,9 @@ class RemoteClusterIT {
             laptop.withPropertyValues("gossip.remote.urls=https://localhost:" + silent.getLocalPort())
                     .run(context -> {
                         assertThat(ports(context)).isEmpty();
-                        assertThat(context.getBean(RemoteLists.class).firstAnswer().getNow(null))
+                        assertThat(context.getBean(RemoteLists.class)
+                                        .firstAnswer()
+                                        .getNow(null))
                                 .as("it has waited for the limit, and not for the request")
                                 .isEqualTo(false);
                     });
@@ -185,7 +195,8 @@ class RemoteClusterIT {
                 .run(context -> {
                     assertThat(ports(context)).isEmpty();
                     assertThat(requests).hasValue(0);
-                    assertThat(context.getBean(GossipProperties.class).toString()).doesNotContain("sesame");
+                    assertThat(context.getBean(GossipProperties.class).toString())
+                            .doesNotContain("sesame");
                 });
     }
 

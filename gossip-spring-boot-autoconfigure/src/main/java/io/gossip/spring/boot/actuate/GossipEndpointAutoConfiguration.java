@@ -126,8 +126,11 @@ public final class GossipEndpointAutoConfiguration {
     SanitizingFunction gossipKeySanitizingFunction(GossipProperties properties) {
         String secret = properties.encryption().key();
         String password = properties.remote().password();
-        return data -> isNameOfASecret(data.getKey()) || contains(data.getValue(), secret) || contains(data.getValue(), password)
-                ? data.withSanitizedValue() : data;
+        return data -> isNameOfASecret(data.getKey())
+                        || contains(data.getValue(), secret)
+                        || contains(data.getValue(), password)
+                ? data.withSanitizedValue()
+                : data;
     }
 
     private static AvoidedInstances orNone(ObjectProvider<AvoidedInstances> avoided) {

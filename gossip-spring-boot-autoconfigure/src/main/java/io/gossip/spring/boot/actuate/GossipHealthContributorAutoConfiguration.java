@@ -1,10 +1,10 @@
 package io.gossip.spring.boot.actuate;
 
-import io.gossip.spring.boot.internal.export.RemoteLists;
 import io.gossip.GossipNode;
 import io.gossip.spring.boot.GossipAutoConfiguration;
 import io.gossip.spring.boot.internal.EmergencyFile;
 import io.gossip.spring.boot.internal.NodeKeeper;
+import io.gossip.spring.boot.internal.export.RemoteLists;
 import java.util.Optional;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;

@@ -138,7 +138,9 @@ final class ConfigServerLocator
             return new Servers(wrap(listed), "the emergency file stops the node, and does not list it");
         }
         Servers near = asking(() -> Servers.of(EarlyLookup.services(binder, serviceId), serviceId));
-        if (!near.instances.isEmpty() || !settings.enabled() || settings.remote().urls().isEmpty()) {
+        if (!near.instances.isEmpty()
+                || !settings.enabled()
+                || settings.remote().urls().isEmpty()) {
             return near;
         }
         return asking(() -> new Servers(

@@ -1,13 +1,13 @@
 package io.gossip.spring.boot.discovery;
 
-import io.gossip.spring.boot.internal.export.RemoteLists;
-import java.util.concurrent.CompletableFuture;
 import io.gossip.GossipNode;
 import io.gossip.discovery.ServiceCatalog;
 import io.gossip.serf.Serf;
 import io.gossip.spring.boot.GossipAutoConfiguration;
 import io.gossip.spring.boot.internal.SpareLists;
+import io.gossip.spring.boot.internal.export.RemoteLists;
 import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;

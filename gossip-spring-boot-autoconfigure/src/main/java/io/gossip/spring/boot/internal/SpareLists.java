@@ -24,7 +24,10 @@ public final class SpareLists {
      * @param kept those from before the node was stopped or replaced
      * @param remote those of a cluster that this application calls from outside
      */
-    public record Lists(Map<String, List<ServiceInstance>> replacing, Map<String, List<ServiceInstance>> kept, Map<String, List<ServiceInstance>> remote) {}
+    public record Lists(
+            Map<String, List<ServiceInstance>> replacing,
+            Map<String, List<ServiceInstance>> kept,
+            Map<String, List<ServiceInstance>> remote) {}
 
     private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
     private volatile Lists lists = new Lists(Map.of(), Map.of(), Map.of());

@@ -78,12 +78,16 @@ class RegistriesTest {
         CatalogView view = new CatalogView(new ServiceCatalog(() -> members), spare, () -> join);
         var far = List.of(new io.gossip.discovery.ServiceInstance("far", "any", "far", 80, false, Map.of(), ""));
         spare.remote(Map.of("billing", far, "shop", far));
-        assertThat(view.instances("shop")).as("a copy on this machine may turn up").isEmpty();
+        assertThat(view.instances("shop"))
+                .as("a copy on this machine may turn up")
+                .isEmpty();
 
         join.complete(null);
 
         assertThat(view.instances("shop")).extracting(ServiceInstance::getHost).containsExactly("far");
-        assertThat(view.instances("billing")).extracting(ServiceInstance::getHost).containsExactly("10.0.0.1");
+        assertThat(view.instances("billing"))
+                .extracting(ServiceInstance::getHost)
+                .containsExactly("10.0.0.1");
     }
 
     @Test

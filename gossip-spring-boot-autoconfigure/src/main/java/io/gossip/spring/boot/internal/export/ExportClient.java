@@ -1,11 +1,6 @@
 package io.gossip.spring.boot.internal.export;
 
-import java.nio.charset.StandardCharsets;
-import java.util.Base64;
 import io.gossip.runtime.ConfigurationException;
-import org.springframework.boot.ssl.NoSuchSslBundleException;
-import java.security.cert.CertificateException;
-import org.springframework.core.NestedExceptionUtils;
 import io.gossip.spring.boot.internal.ListedServices;
 import java.io.IOException;
 import java.io.InputStream;
@@ -18,7 +13,10 @@ import java.net.ProxySelector;
 import java.net.SocketException;
 import java.net.URI;
 import java.net.UnknownHostException;
+import java.nio.charset.StandardCharsets;
+import java.security.cert.CertificateException;
 import java.time.Duration;
+import java.util.Base64;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -26,14 +24,15 @@ import java.util.zip.GZIPInputStream;
 import javax.net.ssl.HttpsURLConnection;
 import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
+import org.springframework.boot.ssl.NoSuchSslBundleException;
 import org.springframework.boot.ssl.SslBundle;
 import org.springframework.boot.ssl.SslBundles;
+import org.springframework.core.NestedExceptionUtils;
 
 /** Reaches the exporters by HTTPS. Thread-safe. */
 public final class ExportClient implements Exporters {
 
-    private static final int TIMEOUT_MILLIS =
-            (int) LONGEST_WAIT.multipliedBy(2).toMillis();
+    private static final int TIMEOUT_MILLIS = (int) LONGEST_WAIT.multipliedBy(2).toMillis();
 
     /** Linux repeats a lost attempt after 1 s and 3 s, and then not before 7 s. The start of an application may wait for this. */
     private static final int CONNECT_MILLIS = 4_000;
@@ -132,7 +131,8 @@ public final class ExportClient implements Exporters {
         }
         if (password != null) {
             byte[] user = ("importer:" + password).getBytes(StandardCharsets.UTF_8);
-            connection.setRequestProperty("Authorization", "Basic " + Base64.getEncoder().encodeToString(user));
+            connection.setRequestProperty(
+                    "Authorization", "Basic " + Base64.getEncoder().encodeToString(user));
         }
         CompletableFuture<Void> end =
                 new CompletableFuture<Void>().orTimeout(LONGEST_REQUEST.toNanos(), TimeUnit.NANOSECONDS);
@@ -158,7 +158,8 @@ public final class ExportClient implements Exporters {
             return "the name of its host is unknown";
         }
         if (failure instanceof SSLException && failure.getCause() instanceof CertificateException refused) {
-            return "its certificate is not accepted: " + NestedExceptionUtils.getMostSpecificCause(refused).getMessage();
+            return "its certificate is not accepted: "
+                    + NestedExceptionUtils.getMostSpecificCause(refused).getMessage();
         }
         return failure.getMessage() + (broken ? certificateAdvice() : "");
     }

@@ -1,6 +1,5 @@
 package io.gossip.spring.boot.internal.export;
 
-import java.util.Map;
 import io.gossip.spring.boot.internal.ListedServices;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -8,6 +7,7 @@ import java.net.URI;
 import java.net.URISyntaxException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** The way to the agents that export one cluster. */
@@ -29,7 +29,8 @@ public interface Exporters {
     int MAX_BYTES = 5_000_000;
 
     /** Describes the valid URLs, for messages. */
-    String ALLOWED_URLS = "the URLs of the exporting agents, with https and no password, such as https://seed1.west:7990";
+    String ALLOWED_URLS =
+            "the URLs of the exporting agents, with https and no password, such as https://seed1.west:7990";
 
     /**
      * One version of an export.

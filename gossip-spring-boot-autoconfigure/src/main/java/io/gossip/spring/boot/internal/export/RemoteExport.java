@@ -14,6 +14,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Queue;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -22,7 +23,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.Queue;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -113,7 +113,10 @@ public final class RemoteExport {
 
     private void askEachAddress(URI url, AtomicInteger expected, Queue<Answer> answers) {
         List<@Nullable InetAddress> addresses = new ArrayList<>();
-        exporters.addressesOf(url).stream().distinct().limit(Exporters.MAX_ADDRESSES).forEach(addresses::add);
+        exporters.addressesOf(url).stream()
+                .distinct()
+                .limit(Exporters.MAX_ADDRESSES)
+                .forEach(addresses::add);
         if (addresses.isEmpty()) {
             addresses.add(null);
         }
@@ -128,7 +131,9 @@ public final class RemoteExport {
         try {
             Exporters.Download download = Objects.requireNonNull(requests.next(null));
             Parsed last = parsed;
-            if (last == null || last.source.whole() != download.whole() || !Arrays.equals(last.source.json(), download.json())) {
+            if (last == null
+                    || last.source.whole() != download.whole()
+                    || !Arrays.equals(last.source.json(), download.json())) {
                 last = new Parsed(download, read(download));
                 parsed = last;
             }
@@ -147,12 +152,15 @@ public final class RemoteExport {
                 List<ProxiedInstance> instances =
                         ListedServices.instances(service.getKey(), entries, 0, RemoteExport::withoutZone, why -> {});
                 bytes += instances.stream().mapToInt(ProxiedInstance::bytes).sum();
-                services.put(service.getKey(), instances.stream().map(ListedServices::forCallers).toList());
+                services.put(
+                        service.getKey(),
+                        instances.stream().map(ListedServices::forCallers).toList());
             }
         }
         services.values().removeIf(List::isEmpty);
         if (count(services) > Exporters.MAX_INSTANCES || bytes > Exporters.MAX_BYTES) {
-            throw new IOException("it has more than " + Exporters.MAX_INSTANCES + " instances or " + Exporters.MAX_BYTES + " bytes");
+            throw new IOException(
+                    "it has more than " + Exporters.MAX_INSTANCES + " instances or " + Exporters.MAX_BYTES + " bytes");
         }
         return services;
     }

@@ -57,8 +57,8 @@ public final class RemoteLists {
     public synchronized void start() {
         RemoteExport source = export;
         if (source != null && poller == null) {
-            CompletableFuture<Boolean> first =
-                    new CompletableFuture<Boolean>().completeOnTimeout(false, FIRST_WAIT.toNanos(), TimeUnit.NANOSECONDS);
+            CompletableFuture<Boolean> first = new CompletableFuture<Boolean>()
+                    .completeOnTimeout(false, FIRST_WAIT.toNanos(), TimeUnit.NANOSECONDS);
             firstAnswer = first;
             poller = new Poller("gossip-remote", PAUSE, () -> {
                 poll(source);
@@ -78,7 +78,8 @@ public final class RemoteLists {
 
     void poll(RemoteExport source) {
         try {
-            Map<String, List<ServiceInstance>> services = source.download(lists.current().remote());
+            Map<String, List<ServiceInstance>> services =
+                    source.download(lists.current().remote());
             lists.remote(services);
             if (answeredAt == null || trouble != null) {
                 log.info("The cluster in gossip.remote.urls offers {} services", services.size());

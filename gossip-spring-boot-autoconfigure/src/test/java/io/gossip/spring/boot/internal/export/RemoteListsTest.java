@@ -67,7 +67,8 @@ class RemoteListsTest implements Exporters {
 
     @Test
     void asksEachAddressOfAName() throws IOException {
-        addressesOfB = List.of(InetAddress.getByAddress(new byte[] {10, 0, 0, 1}), InetAddress.getByAddress(new byte[] {10, 0, 0, 2}));
+        addressesOfB = List.of(
+                InetAddress.getByAddress(new byte[] {10, 0, 0, 1}), InetAddress.getByAddress(new byte[] {10, 0, 0, 2}));
         answers.put("10.0.0.2", whole("1"));
 
         assertThat(poll()).containsExactly("1");
@@ -110,7 +111,9 @@ class RemoteListsTest implements Exporters {
     void aBadAnswerNeverReplacesTheLists(String answer) {
         answers.put("a", whole("1"));
         poll();
-        String[] ids = IntStream.rangeClosed(0, MAX_INSTANCES).mapToObj(Integer::toString).toArray(String[]::new);
+        String[] ids = IntStream.rangeClosed(0, MAX_INSTANCES)
+                .mapToObj(Integer::toString)
+                .toArray(String[]::new);
 
         answers.put("a", answer.equals("TOO MANY") ? whole(ids) : new Download(null, json(answer), true));
 
