@@ -36,6 +36,9 @@ final class Load {
     /** A ClusterIP balances connections, not calls, so one client would use one pod. The pools stand for as many callers. */
     private static final int POOLS = 12;
 
+    private static final Duration TIMEOUT =
+            Duration.ofSeconds(Long.parseLong(System.getenv().getOrDefault("CALL_TIMEOUT_SECONDS", "2")));
+
     private static final Executor threads = Executors.newCachedThreadPool();
 
     private final RestClient balanced;
@@ -75,10 +78,10 @@ final class Load {
     private static JdkClientHttpRequestFactory pool() {
         var pool = new JdkClientHttpRequestFactory(HttpClient.newBuilder()
                 .version(HttpClient.Version.HTTP_1_1)
-                .connectTimeout(Duration.ofSeconds(2))
+                .connectTimeout(TIMEOUT)
                 .executor(threads)
                 .build());
-        pool.setReadTimeout(Duration.ofSeconds(2));
+        pool.setReadTimeout(TIMEOUT);
         return pool;
     }
 

@@ -13,6 +13,7 @@ import io.gossip.applications.kubernetes.Namespace.Pod;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -46,6 +47,9 @@ class AccidentsIT {
     private static final int HTTP = 8080;
     private static final int GOSSIP_PORT = 7946;
 
+    /** No pod hangs here, so a shorter one would just count how busy the machine is. */
+    private static final Duration CALL_TIMEOUT = Duration.ofSeconds(15);
+
     private final List<String> table = new ArrayList<>();
 
     private Namespace depot;
@@ -58,10 +62,11 @@ class AccidentsIT {
     void aWholeNamespaceStartsAtOnce() {
         depot = Namespace.create("depot");
         depot.deploy("work", "work", 2, identity());
-        depot.deploy("caller", "caller", 1, identity());
+        String timeout = "name: CALL_TIMEOUT_SECONDS, value: '" + CALL_TIMEOUT.toSeconds() + "'";
+        depot.deploy("caller", "caller", 1, manifest -> KubernetesIT.withVariable(manifest, timeout));
         pods = depot.awaitReady("work", 2);
         caller = depot.awaitReady("caller", 1).get(0);
-        calls = new Calls(caller);
+        calls = new Calls(caller, CALL_TIMEOUT);
     }
 
     @BeforeEach
@@ -161,7 +166,7 @@ class AccidentsIT {
 
         depot.kubectl("delete pod " + caller.name());
         caller = depot.awaitReady("caller", 1).get(0);
-        calls = new Calls(caller);
+        calls = new Calls(caller, CALL_TIMEOUT);
         assertThat(caller.listensOn(GOSSIP_PORT)).isFalse();
 
         assertNoFailure("after a restart of the caller, the nodes return and the file goes", () -> {

@@ -16,9 +16,6 @@ final class Calls {
     static final String GOSSIP = "gossip";
     static final String CLUSTER_IP = "clusterip";
 
-    /** Longer than a call can take. */
-    private static final long TIMEOUT_MILLIS = 2_500;
-
     /** A call; its text is the name of the pod that answered, or the error. */
     record Call(long began, String via, String method, boolean ok, String text) {}
 
@@ -64,8 +61,12 @@ final class Calls {
     private final Pod caller;
     private final List<Call> all = new ArrayList<>();
 
-    Calls(Pod caller) {
+    /** Longer than a call can take. */
+    private final long timeoutMillis;
+
+    Calls(Pod caller, Duration timeout) {
         this.caller = caller;
+        this.timeoutMillis = timeout.toMillis() + 500;
     }
 
     /** Waits until the calls of the last two seconds have all succeeded, and the starter has spread them over exactly these pods. */
@@ -96,7 +97,7 @@ final class Calls {
         long began = System.currentTimeMillis();
         action.run();
         long end = Math.max(System.currentTimeMillis(), began + least.toMillis());
-        patiently().until(() -> fetch().anyMatch(call -> call.began > end + TIMEOUT_MILLIS));
+        patiently().until(() -> fetch().anyMatch(call -> call.began > end + timeoutMillis));
         return new Period(
                 began,
                 all.stream()

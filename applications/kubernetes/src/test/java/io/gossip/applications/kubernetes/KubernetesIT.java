@@ -64,7 +64,7 @@ class KubernetesIT {
         shop.deploy("work", "work", 3, manifest -> manifest.replace("work:local", "released:local"));
         shop.deploy("caller", "caller", 1, identity());
         pods = shop.awaitReady("work", 3);
-        calls = new Calls(shop.awaitReady("caller", 1).get(0));
+        calls = new Calls(shop.awaitReady("caller", 1).get(0), ofSeconds(2));
     }
 
     @BeforeEach
@@ -307,7 +307,7 @@ class KubernetesIT {
         sample.close();
     }
 
-    private static String withVariable(String manifest, String fields) {
+    static String withVariable(String manifest, String fields) {
         return manifest.replace("          env:\n", "          env:\n            - { " + fields + " }\n");
     }
 
