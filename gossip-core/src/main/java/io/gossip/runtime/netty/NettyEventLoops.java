@@ -25,6 +25,7 @@ public final class NettyEventLoops implements AutoCloseable {
 
     private static final long SHUTDOWN_TIMEOUT_MILLIS = 1_000;
 
+    private final OwnSelectors selectors = new OwnSelectors();
     private final EventLoopGroup group;
     private final Map<EventLoop, LoopMemory> memories = new ConcurrentHashMap<>();
 
@@ -38,12 +39,14 @@ public final class NettyEventLoops implements AutoCloseable {
     public NettyEventLoops(String name, int threads) {
         Settings.atLeast("threads", threads, 1);
         try {
-            group = new MultiThreadIoEventLoopGroup(threads, new DaemonThreadFactory(name), NioIoHandler.newFactory()) {
-                @Override
-                protected IoEventLoop newChild(Executor executor, IoHandlerFactory handlers, Object... unused) {
-                    return new LastingLoop(this, executor, handlers);
-                }
-            };
+            group =
+                    new MultiThreadIoEventLoopGroup(
+                            threads, new DaemonThreadFactory(name), NioIoHandler.newFactory(selectors)) {
+                        @Override
+                        protected IoEventLoop newChild(Executor executor, IoHandlerFactory handlers, Object... unused) {
+                            return new LastingLoop(this, executor, handlers);
+                        }
+                    };
         } catch (NoClassDefFoundError | IncompatibleClassChangeError e) {
             List<String> old = Version.identify(EventLoop.class.getClassLoader()).values().stream()
                     .filter(jar -> jar.artifactVersion().matches("4\\.[01]\\..*"))
@@ -72,7 +75,7 @@ public final class NettyEventLoops implements AutoCloseable {
 
     /**
      * Ends the threads and everything that is still registered with them. Waits for at most a second, unless called on
-     * one of the threads. Close the nodes first.
+     * one of the threads, and then closes the sockets of those that hang. Close the nodes first.
      */
     @Override
     @SuppressWarnings("FutureReturnValueIgnored") // it waits no longer than a second
@@ -83,7 +86,9 @@ public final class NettyEventLoops implements AutoCloseable {
                 return;
             }
         }
-        group.terminationFuture().awaitUninterruptibly(SHUTDOWN_TIMEOUT_MILLIS);
+        if (!group.terminationFuture().awaitUninterruptibly(SHUTDOWN_TIMEOUT_MILLIS)) {
+            selectors.closeSockets();
+        }
     }
 
     /**

@@ -14,6 +14,7 @@ import io.gossip.testing.FreePorts;
 import io.gossip.wire.Bytes;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -115,6 +116,7 @@ class BadDayIT {
         start();
         GossipNode node = shop.getBean(GossipNode.class);
         soon().until(() -> billingPorts().contains(80));
+        InetSocketAddress address = node.localAddress();
         CompletableFuture<Void> hanging = shop.getBean(BreakableNode.class).hang();
         try {
             Files.writeString(file(), STOPPED);
@@ -123,6 +125,9 @@ class BadDayIT {
             Files.delete(file());
             soon().until(() ->
                     billingPorts().equals(List.of(80)) && node.serf().members().size() > 1);
+            assertThat(node.localAddress())
+                    .as("the hanging loop has not kept the port")
+                    .isEqualTo(address);
         } finally {
             hanging.complete(null);
         }
