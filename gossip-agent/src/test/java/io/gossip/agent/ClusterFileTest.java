@@ -59,11 +59,22 @@ class ClusterFileTest {
         byte[] old = Files.readAllBytes(file);
 
         try (InputStream reader = Files.newInputStream(file)) {
-            see(SELF);
+            see(SELF, Members.of("shop-1", LEFT, SERVICE));
             assertThat(reader.readAllBytes()).isEqualTo(old);
         }
         assertThat(file).content().doesNotContain("shop");
         assertThat(file.getParent().toFile().list()).containsExactly("cluster.json");
+    }
+
+    @Test
+    void staysWhileANodeThatWasStoppedOrReplacedIsAlone() {
+        see(SELF, SHOP);
+
+        see(SELF);
+        assertThat(file).content().contains("shop-1");
+
+        see(SELF, Members.of("shop-2", ALIVE, SERVICE));
+        assertThat(file).content().contains("shop-2").doesNotContain("shop-1");
     }
 
     @Test

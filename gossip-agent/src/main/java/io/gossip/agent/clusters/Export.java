@@ -2,8 +2,6 @@ package io.gossip.agent.clusters;
 
 import static java.util.function.Predicate.not;
 
-import java.util.Set;
-import java.util.TreeSet;
 import io.gossip.discovery.Catalog;
 import io.gossip.discovery.ServiceInstance;
 import io.gossip.discovery.internal.ServiceNames;
@@ -16,7 +14,9 @@ import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
@@ -103,7 +103,8 @@ final class Export {
         names.addAll(settings.services());
         if (names.remove(ExportSettings.ALL)) {
             catalog.services().stream()
-                    .filter(service -> !service.equals(AGENTS) && instancesOf(service, catalog).findAny().isPresent())
+                    .filter(service -> !service.equals(AGENTS)
+                            && instancesOf(service, catalog).findAny().isPresent())
                     .forEach(names::add);
         }
         return names;
@@ -134,7 +135,10 @@ final class Export {
         Duration warmUp = hasSeenAny ? WARM_UP : CUT_OFF_FOR;
         warm = warm
                 || nanoTime.getAsLong() - warmingSince >= warmUp.toNanos()
-                || (hasMetOthers && !settings.services().contains(ExportSettings.ALL) && services.values().stream().noneMatch(List::isEmpty) && !fetching.getAsBoolean());
+                || (hasMetOthers
+                        && !settings.services().contains(ExportSettings.ALL)
+                        && services.values().stream().noneMatch(List::isEmpty)
+                        && !fetching.getAsBoolean());
         return warm;
     }
 

@@ -1,9 +1,9 @@
 package io.gossip.agent.clusters;
 
-import io.gossip.spring.boot.internal.export.Exporters;
 import io.gossip.discovery.internal.ProxiedInstance;
 import io.gossip.spring.boot.internal.ImportedService;
 import io.gossip.spring.boot.internal.ListedServices;
+import io.gossip.spring.boot.internal.export.Exporters;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;

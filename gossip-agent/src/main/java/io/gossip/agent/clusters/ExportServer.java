@@ -1,6 +1,5 @@
 package io.gossip.agent.clusters;
 
-import io.gossip.spring.boot.internal.export.ExportClient;
 import io.gossip.GossipNode;
 import io.gossip.agent.internal.WebServers;
 import io.gossip.discovery.Catalog;
@@ -9,6 +8,7 @@ import io.gossip.runtime.ConfigurationException;
 import io.gossip.serf.Member;
 import io.gossip.serf.MemberStatus;
 import io.gossip.serf.internal.Attached;
+import io.gossip.spring.boot.internal.export.ExportClient;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.util.List;

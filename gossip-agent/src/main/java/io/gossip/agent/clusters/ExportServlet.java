@@ -2,9 +2,9 @@ package io.gossip.agent.clusters;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.gossip.spring.boot.internal.export.Exporters;
 import io.gossip.agent.internal.Complaints;
 import io.gossip.agent.internal.Http;
+import io.gossip.spring.boot.internal.export.Exporters;
 import io.micrometer.core.instrument.Counter;
 import jakarta.servlet.http.HttpServlet;
 import jakarta.servlet.http.HttpServletRequest;

@@ -1,9 +1,9 @@
 package io.gossip.agent.clusters;
 
-import io.gossip.spring.boot.internal.export.Exporters;
 import io.gossip.agent.internal.Http;
 import io.gossip.runtime.ConfigurationException;
 import io.gossip.spring.boot.internal.ServiceSettings;
+import io.gossip.spring.boot.internal.export.Exporters;
 import java.net.InetAddress;
 import java.net.URI;
 import java.net.UnknownHostException;

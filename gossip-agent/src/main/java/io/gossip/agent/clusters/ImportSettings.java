@@ -1,11 +1,10 @@
 package io.gossip.agent.clusters;
 
-import io.gossip.spring.boot.internal.export.Exporters;
-import io.gossip.spring.boot.internal.export.ExportClient;
-import org.springframework.boot.ssl.SslBundles;
 import io.gossip.agent.internal.Http;
 import io.gossip.runtime.ConfigurationException;
 import io.gossip.spring.boot.internal.ServiceSettings;
+import io.gossip.spring.boot.internal.export.ExportClient;
+import io.gossip.spring.boot.internal.export.Exporters;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -22,6 +21,7 @@ import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.context.properties.source.ConfigurationPropertySources;
 import org.springframework.boot.context.properties.source.MapConfigurationPropertySource;
+import org.springframework.boot.ssl.SslBundles;
 import org.springframework.core.env.Environment;
 import org.springframework.core.env.SystemEnvironmentPropertySource;
 
@@ -159,10 +159,7 @@ record ImportSettings(
     }
 
     private static ConfigurationException invalidUrls(String prefix, String value) {
-        return new ConfigurationException(
-                prefix + "urls",
-                value,
-                Exporters.ALLOWED_URLS);
+        return new ConfigurationException(prefix + "urls", value, Exporters.ALLOWED_URLS);
     }
 
     ExportClient client(SslBundles bundles) {

@@ -80,8 +80,7 @@ final class Importer implements SmartLifecycle {
                     settings.localName(service),
                     "Cannot import all of " + service + " from " + settings.name() + ": " + reason);
         });
-        Link link = new Link(
-                settings, settings.client(bundles), reader, requests, errors::increment, System::nanoTime);
+        Link link = new Link(settings, settings.client(bundles), reader, requests, errors::increment, System::nanoTime);
         TimeGauge.builder(
                         "gossip.import.age",
                         link,

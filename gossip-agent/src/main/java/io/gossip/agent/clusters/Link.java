@@ -1,9 +1,9 @@
 package io.gossip.agent.clusters;
 
-import io.gossip.spring.boot.internal.export.Exporters;
 import io.gossip.agent.internal.Complaints;
 import io.gossip.discovery.internal.ProxiedInstance;
 import io.gossip.runtime.Printable;
+import io.gossip.spring.boot.internal.export.Exporters;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.URI;

@@ -1,9 +1,9 @@
 package io.gossip.agent.clusters;
 
-import io.gossip.spring.boot.internal.export.Exporters;
-import io.gossip.spring.boot.internal.export.ExportClient;
 import io.gossip.agent.internal.Http;
 import io.gossip.runtime.ConfigurationException;
+import io.gossip.spring.boot.internal.export.ExportClient;
+import io.gossip.spring.boot.internal.export.Exporters;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;

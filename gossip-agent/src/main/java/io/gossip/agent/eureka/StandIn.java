@@ -38,7 +38,8 @@ final class StandIn {
     private final FetchedRegistry listing;
     private final Duration warmUp;
     private final LongSupplier nanoTime;
-    private final long started;
+    private long started;
+    private volatile boolean hadCompany;
     private @Nullable AllInstances listed;
     private volatile boolean complete;
 
@@ -66,6 +67,11 @@ final class StandIn {
 
     /** Must be called every {@link #TICK}, by one thread. */
     void tick() {
+        if (hasStartedAgain()) {
+            complete = false;
+            started = nanoTime.getAsLong();
+        }
+        hadCompany = node.serf().members().size() > 1;
         boolean anotherIsComplete = agents.receive();
         leases.expire();
         oldServers.forget(leases::hasReplaced);
@@ -75,6 +81,11 @@ final class StandIn {
         }
         agents.send(complete);
         update(); // the delta needs the changes that happen while no client asks
+    }
+
+    /** A node that was stopped or replaced knows as little as at the start. Members that have merely gone stay in its list. */
+    private boolean hasStartedAgain() {
+        return hadCompany && node.serf().members().size() == 1;
     }
 
     private boolean hasWarmedUp() {
@@ -95,7 +106,7 @@ final class StandIn {
 
     /** Empty while instances may be missing. */
     Optional<FetchedRegistry> listing() {
-        if (!complete) {
+        if (!complete || hasStartedAgain()) {
             return Optional.empty();
         }
         update();

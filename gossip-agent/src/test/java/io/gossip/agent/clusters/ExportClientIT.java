@@ -5,14 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
-import io.gossip.spring.boot.internal.export.Exporters;
-import io.gossip.spring.boot.internal.export.ExportClient;
 import com.sun.net.httpserver.HttpHandler;
 import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsExchange;
 import com.sun.net.httpserver.HttpsParameters;
 import com.sun.net.httpserver.HttpsServer;
 import io.gossip.agent.internal.Http;
+import io.gossip.spring.boot.internal.export.ExportClient;
+import io.gossip.spring.boot.internal.export.Exporters;
 import io.gossip.testing.Authority;
 import java.io.IOException;
 import java.net.InetAddress;

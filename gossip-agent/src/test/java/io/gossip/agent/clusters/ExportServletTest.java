@@ -2,8 +2,8 @@ package io.gossip.agent.clusters;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossip.spring.boot.internal.export.Exporters;
 import io.gossip.agent.internal.Http;
+import io.gossip.spring.boot.internal.export.Exporters;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.io.IOException;
 import java.util.List;

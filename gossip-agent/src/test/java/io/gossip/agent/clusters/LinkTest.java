@@ -3,8 +3,8 @@ package io.gossip.agent.clusters;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossip.spring.boot.internal.export.Exporters;
 import io.gossip.discovery.internal.ProxiedInstance;
+import io.gossip.spring.boot.internal.export.Exporters;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;

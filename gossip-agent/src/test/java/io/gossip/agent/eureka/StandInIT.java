@@ -162,6 +162,11 @@ class StandInIT {
             clock.advance(Duration.ofSeconds(1));
             atB.tick();
             assertThat(atB.listing()).isPresent();
+
+            b.disconnect();
+            assertThat(atB.listing()).as("its node has started again").isEmpty();
+            atB.tick();
+            assertThat(atB.listing()).isEmpty();
         }
     }
 
