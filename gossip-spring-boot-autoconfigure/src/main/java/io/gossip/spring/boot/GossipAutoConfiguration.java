@@ -242,12 +242,17 @@ public final class GossipAutoConfiguration {
         return new NodeKeeper(node, emergency::stopsNode, lists, System::nanoTime);
     }
 
-    /** Tests and runs whose node is not connected ask no export either. */
+    /** Tests and runs whose node is not connected ask no export either, and so need no password. */
     @Bean(destroyMethod = "stop")
     @ConditionalOnMissingBean
     RemoteLists gossipRemoteLists(
-            GossipProperties properties, GossipNode node, SpareLists lists, ObjectProvider<SslBundles> bundles) {
-        RemoteExport export = !properties.remote().isSet() || OfflineRun.isUnderWay(properties)
+            GossipProperties properties,
+            GossipNode node,
+            SpareLists lists,
+            EmergencyFile emergency,
+            ObjectProvider<SslBundles> bundles) {
+        boolean connects = node.isConnected() || NodeConnection.waitsForTheLifecycle() || emergency.stopsNode();
+        RemoteExport export = !connects || !properties.remote().isSet() || OfflineRun.isUnderWay(properties)
                 ? null
                 : RemoteCluster.connect(
                         properties.remote(),
@@ -287,6 +292,9 @@ public final class GossipAutoConfiguration {
                     }
                     String name = beans.getBean(GossipProperties.class).readyMembers();
                     return name == null
+                                    || beans.getBean(GossipProperties.class)
+                                            .remote()
+                                            .isSet()
                             ? bean
                             : GatedReadiness.of(
                                     own, name, beans.getBean(NodeSettings.class).seeds(), beans);

@@ -14,7 +14,7 @@ import org.springframework.boot.ssl.SslStoreBundle;
 import org.springframework.core.env.Environment;
 
 /**
- * In an {@link OfflineRun}, empties the node's SSL bundle if its files cannot be read. Spring Boot would fail before the
+ * In an {@link OfflineRun}, and with {@code gossip.remote.urls}, empties the node's SSL bundle if its files cannot be read. Spring Boot would fail before the
  * node exists: it watches the files for {@code reload-on-update}, and reads them for {@code verify-keys} and its meters.
  */
 final class MissingBundle implements BeanPostProcessor {
@@ -42,7 +42,8 @@ final class MissingBundle implements BeanPostProcessor {
         GossipProperties properties = GossipProperties.of(Binder.get(environment));
         String name = properties.ssl().bundle();
         P bundle = name == null ? null : bundles.get(name);
-        if (bundle == null || !OfflineRun.isUnderWay(properties)) {
+        if (bundle == null
+                || !(OfflineRun.isUnderWay(properties) || properties.remote().isSet())) {
             return;
         }
         try {

@@ -42,6 +42,7 @@ record NodeSettings(
 
     private static final String LOOPBACK = "127.0.0.1";
     private static final String ALL_INTERFACES = "0.0.0.0";
+    private static final int MAX_PORT = 65_535;
     private static final String ZONE = "zone";
 
     /** The settings of the core, as its exceptions name them, and their properties. */
@@ -93,7 +94,7 @@ record NodeSettings(
                     properties,
                     LOOPBACK,
                     ports.first(),
-                    ports.fallback(),
+                    MAX_PORT - ports.first(), // the applications of a laptop may all have the same port from production
                     elsewhere ? List.of() : seeds,
                     elsewhere || properties.seeds() == null,
                     tags(properties, loadBalancerZone));

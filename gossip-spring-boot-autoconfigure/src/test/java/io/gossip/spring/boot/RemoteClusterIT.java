@@ -11,6 +11,8 @@ import io.gossip.spring.boot.discovery.GossipDiscoveryClientAutoConfiguration;
 import io.gossip.spring.boot.discovery.GossipDiscoveryEventsAutoConfiguration;
 import io.gossip.spring.boot.internal.export.RemoteLists;
 import io.gossip.testing.Authority;
+import io.gossip.testing.FreePorts;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -20,6 +22,10 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.logging.Level;
+import java.util.logging.Logger;
+import java.util.logging.SimpleFormatter;
+import java.util.logging.StreamHandler;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterEach;
@@ -28,6 +34,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
+import org.springframework.boot.health.contributor.Health;
+import org.springframework.boot.health.contributor.HealthIndicator;
+import org.springframework.boot.health.contributor.Status;
 import org.springframework.boot.ssl.DefaultSslBundleRegistry;
 import org.springframework.boot.ssl.SslBundle;
 import org.springframework.boot.ssl.SslBundles;
@@ -190,8 +199,42 @@ class RemoteClusterIT {
     }
 
     @Test
-    void anApplicationThatJoinsNoClusterAsksNoAgent() {
-        laptop.withBean(GossipBuilderCustomizer.class, () -> builder -> builder.connected(false))
+    void twoApplicationsWithTheSamePortAndTheGateOfProductionStartAndAreReady() {
+        ApplicationContextRunner asInProduction = laptop.withPropertyValues(
+                        "gossip.bind-port=" + FreePorts.first(), "gossip.ready-members=gossip-ready")
+                .withBean(
+                        "readinessStateHealthIndicator",
+                        HealthIndicator.class,
+                        () -> () -> Health.up().build());
+
+        asInProduction.run(first -> asInProduction.run(second -> assertThat(
+                        second.getBean(HealthIndicator.class).health().getStatus())
+                .isEqualTo(Status.UP)));
+    }
+
+    @Test
+    void theDebugLogOfTheJdkNeverShowsThePassword() {
+        Logger jdk = Logger.getLogger("sun.net.www.protocol.http.HttpURLConnection");
+        ByteArrayOutputStream log = new ByteArrayOutputStream();
+        StreamHandler handler = new StreamHandler(log, new SimpleFormatter());
+        handler.setLevel(Level.ALL);
+        jdk.addHandler(handler);
+        jdk.setLevel(Level.ALL);
+        try {
+            laptop.run(context -> soon().until(() -> !ports(context).isEmpty()));
+        } finally {
+            jdk.setLevel(null);
+            jdk.removeHandler(handler);
+        }
+
+        handler.flush();
+        assertThat(log.toString(UTF_8)).contains("200 OK").doesNotContain("Authorization");
+    }
+
+    @Test
+    void anApplicationThatJoinsNoClusterAsksNoAgentAndNeedsNoPassword() {
+        laptop.withPropertyValues("gossip.remote.password=sesame${MISSING}")
+                .withBean(GossipBuilderCustomizer.class, () -> builder -> builder.connected(false))
                 .run(context -> {
                     assertThat(ports(context)).isEmpty();
                     assertThat(requests).hasValue(0);

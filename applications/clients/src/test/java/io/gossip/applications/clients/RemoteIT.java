@@ -13,9 +13,9 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.boot.ssl.SslBundle;
+import org.springframework.boot.ssl.SslBundleKey;
 import org.springframework.boot.ssl.jks.JksSslStoreBundle;
 import org.springframework.boot.ssl.jks.JksSslStoreDetails;
-import org.springframework.boot.ssl.SslBundleKey;
 import org.springframework.http.HttpMethod;
 
 /** Every client calls a service that just an export lists. {@code applications/laptop} has real agents, and gRPC. */
@@ -36,7 +36,8 @@ class RemoteIT {
                         reactive,
                         Retry.NO_RETRY,
                         "",
-                        "--gossip.remote.urls=https://127.0.0.1:" + agent.getAddress().getPort(),
+                        "--gossip.remote.urls=https://127.0.0.1:"
+                                + agent.getAddress().getPort(),
                         "--gossip.remote.ssl-bundle=agent",
                         "--spring.ssl.bundle.jks.agent.truststore.location=" + store.toUri(),
                         "--spring.ssl.bundle.jks.agent.truststore.password=" + PASSWORD)) {
@@ -56,20 +57,33 @@ class RemoteIT {
     }
 
     private static Path certificate(Path store) throws IOException, InterruptedException {
-        String keytool = Path.of(System.getProperty("java.home"), "bin", "keytool").toString();
+        String keytool =
+                Path.of(System.getProperty("java.home"), "bin", "keytool").toString();
         Process process = new ProcessBuilder(
-                        keytool, "-genkeypair", "-keyalg", "EC", "-dname", "CN=agent", "-ext", "san=ip:127.0.0.1",
-                        "-keystore", store.toString(), "-storepass", PASSWORD)
+                        keytool,
+                        "-genkeypair",
+                        "-keyalg",
+                        "EC",
+                        "-dname",
+                        "CN=agent",
+                        "-ext",
+                        "san=ip:127.0.0.1",
+                        "-keystore",
+                        store.toString(),
+                        "-storepass",
+                        PASSWORD)
                 .start();
         assertThat(process.waitFor()).isZero();
         return store;
     }
 
     private HttpsServer export(Path store) throws IOException {
-        JksSslStoreDetails keys = JksSslStoreDetails.forLocation(store.toUri().toString()).withPassword(PASSWORD);
+        JksSslStoreDetails keys =
+                JksSslStoreDetails.forLocation(store.toUri().toString()).withPassword(PASSWORD);
         HttpsServer agent = HttpsServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-        agent.setHttpsConfigurator(new HttpsConfigurator(
-                SslBundle.of(new JksSslStoreBundle(keys, null), SslBundleKey.of(PASSWORD)).createSslContext()));
+        agent.setHttpsConfigurator(
+                new HttpsConfigurator(SslBundle.of(new JksSslStoreBundle(keys, null), SslBundleKey.of(PASSWORD))
+                        .createSslContext()));
         agent.createContext("/v1/services", exchange -> {
             exchange.sendResponseHeaders(200, 0);
             exchange.getResponseBody().write("""

@@ -38,7 +38,8 @@ class LaptopIT {
 
     @BeforeEach
     void connect() throws Exception {
-        assumeThat(System.getProperty("os.name") + " as " + System.getProperty("user.name")).isEqualTo("Linux as root");
+        assumeThat(System.getProperty("os.name") + " as " + System.getProperty("user.name"))
+                .isEqualTo("Linux as root");
         shell("""
                 for side in %1$s %2$s; do ip netns add $side; ip -n $side link set lo up; done
                 ip -n %1$s link add vpn type veth peer name vpn netns %2$s
@@ -107,7 +108,9 @@ class LaptopIT {
     private Program agent(int number) throws IOException {
         return start(
                 cluster,
-                List.of("-jar", Path.of("target", "gossip-agent.jar").toAbsolutePath().toString()),
+                List.of(
+                        "-jar",
+                        Path.of("target", "gossip-agent.jar").toAbsolutePath().toString()),
                 "--gossip.bind-address=" + CLUSTER,
                 "--gossip.bind-port=" + (7946 + number),
                 "--gossip.seeds=" + SEEDS + "," + CLUSTER + ":8082," + CLUSTER + ":8092",
@@ -127,8 +130,8 @@ class LaptopIT {
 
     private Program start(String namespace, List<String> program, String... arguments) throws IOException {
         String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
-        List<String> command =
-                new ArrayList<>(List.of("ip", "netns", "exec", namespace, java, "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC"));
+        List<String> command = new ArrayList<>(
+                List.of("ip", "netns", "exec", namespace, java, "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC"));
         command.addAll(program);
         command.addAll(List.of(arguments));
         Path log = folder.resolve(started.size() + ".log");
@@ -147,7 +150,9 @@ class LaptopIT {
 
     private static void awaitLine(Program program, String pattern) {
         await().atMost(Duration.ofMinutes(3))
-                .failFast(() -> assertThat(program.process.isAlive()).as(Files.readString(program.log)).isTrue())
+                .failFast(() -> assertThat(program.process.isAlive())
+                        .as(Files.readString(program.log))
+                        .isTrue())
                 .untilAsserted(() -> assertThat(Files.readString(program.log)).containsPattern(pattern));
     }
 

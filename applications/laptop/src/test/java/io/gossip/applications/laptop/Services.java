@@ -51,14 +51,17 @@ final class Services {
                 .name(name)
                 .tags(ServiceTags.toTags(
                         List.of(
-                                new ServiceRegistration("billing", port, false, null, Map.of("gRPC_port", "" + (port + 1))),
+                                new ServiceRegistration(
+                                        "billing", port, false, null, Map.of("gRPC_port", "" + (port + 1))),
                                 new ServiceRegistration("configserver", port, false, null, Map.of())),
                         Map.of()));
         if (arguments.length > 2) {
             builder.bind(arguments[2], port + 2).seeds(arguments[3]).encryptionKey(arguments[4]);
         }
         try (GossipNode node = builder.start()) {
-            node.serf().onMembersChanged(() -> System.out.println("Members: " + node.serf().members()));
+            node.serf()
+                    .onMembersChanged(
+                            () -> System.out.println("Members: " + node.serf().members()));
             System.in.read();
         }
         // It leaves, and serves those who have not heard of that.

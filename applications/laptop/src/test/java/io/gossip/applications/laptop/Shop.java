@@ -1,6 +1,5 @@
 package io.gossip.applications.laptop;
 
-import org.springframework.cloud.client.discovery.DiscoveryClient;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.grpc.health.v1.HealthCheckRequest;
@@ -10,6 +9,7 @@ import java.util.stream.Stream;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.SpringBootConfiguration;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.cloud.client.discovery.DiscoveryClient;
 import org.springframework.cloud.client.loadbalancer.LoadBalanced;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
@@ -29,8 +29,10 @@ class Shop {
 
     public static void main(String[] arguments) {
         try (ConfigurableApplicationContext context = SpringApplication.run(Shop.class, arguments)) {
-            RestClient http = context.getBean("balanced", RestClient.Builder.class).build();
-            var grpc = HealthGrpc.newBlockingStub(context.getBean(GrpcChannelFactory.class).createChannel("gossip:///billing"));
+            RestClient http =
+                    context.getBean("balanced", RestClient.Builder.class).build();
+            var grpc = HealthGrpc.newBlockingStub(
+                    context.getBean(GrpcChannelFactory.class).createChannel("gossip:///billing"));
             // On a busy machine, the first answer can take longer than a look-up waits.
             while (context.getBean(DiscoveryClient.class).getServices().isEmpty()) {
                 Thread.sleep(200);
@@ -40,7 +42,9 @@ class Shop {
                         "%s by HTTP from %s, by gRPC from %s%n",
                         context.getEnvironment().getProperty("greeting"),
                         http.post().uri("http://billing/name").retrieve().body(String.class),
-                        Stream.of("old", "new", "local").filter(name -> knows(grpc, name)).toList());
+                        Stream.of("old", "new", "local")
+                                .filter(name -> knows(grpc, name))
+                                .toList());
                 Thread.sleep(200);
             }
         } catch (InterruptedException | RuntimeException e) {

@@ -199,7 +199,14 @@ public final class CatalogView {
             return offeredServices();
         }
         Set<String> all = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
-        all.addAll(offeredServices());
+        try {
+            all.addAll(offeredServices());
+        } catch (RuntimeException e) {
+            if (more.replacing.isEmpty()) {
+                throw e;
+            }
+            log.debug("The catalog fails, which may be why there is an emergency file", e);
+        }
         all.addAll(more.replacing.keySet());
         all.addAll(more.kept.keySet());
         all.addAll(more.remote.keySet());

@@ -29,7 +29,7 @@ public final class NodeKeeper {
     private static final long FIRST_PAUSE = Duration.ofSeconds(2).toNanos();
     private static final long LONGEST_PAUSE = Duration.ofMinutes(1).toNanos();
 
-    /** Longer than a changed ConfigMap takes to reach all pods, whose nodes then start again. */
+    /** Counted from the join. Longer than a changed ConfigMap takes to reach all pods, whose nodes then start again. */
     static final Duration KEEPS_LISTS_FOR = Duration.ofMinutes(5);
 
     private static final int MOST_ASKED = 5;
@@ -47,6 +47,7 @@ public final class NodeKeeper {
 
     private long pause;
     private long lastAttempt;
+    private long lastAlone;
     private volatile @Nullable String trouble;
 
     public NodeKeeper(GossipNode node, BooleanSupplier stopOrdered, SpareLists lists, LongSupplier nanoTime) {
@@ -94,9 +95,13 @@ public final class NodeKeeper {
                     ? FIRST_PAUSE
                     : Math.min(Math.max(2 * pause, FIRST_PAUSE), LONGEST_PAUSE);
             lastAttempt = nanoTime.getAsLong();
+            lastAlone = lastAttempt;
             connect();
         } else if (running && !stop && !lists.current().kept().isEmpty()) {
-            if (waited >= KEEPS_LISTS_FOR.toNanos()) {
+            if (node.serf().members().size() == 1) {
+                lastAlone = nanoTime.getAsLong();
+            }
+            if (nanoTime.getAsLong() - lastAlone >= KEEPS_LISTS_FOR.toNanos()) {
                 lists.releaseAll();
             } else {
                 lists.release(node.catalog().current());

@@ -70,6 +70,7 @@ class RegistriesTest {
         assertThat(registries.services()).containsExactly("billing", "shop", "legacy");
         members = Collections.singletonList(null);
         assertThat(uris(registries)).containsExactly("http://b:81");
+        assertThat(registries.services()).containsExactly("Billing", "shop", "legacy");
     }
 
     @Test

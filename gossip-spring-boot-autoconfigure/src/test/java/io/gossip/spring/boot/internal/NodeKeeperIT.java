@@ -91,7 +91,7 @@ class NodeKeeperIT {
     }
 
     @Test
-    void aStoppedNodeOwnsNoKeyAndKeepsItsListsUntilAWhileAfterItsReturn() {
+    void aStoppedNodeOwnsNoKeyAndKeepsItsListsUntilAWhileAfterItHasJoinedAgain() {
         stopOrdered = true;
         checkFor(Duration.ofHours(1));
         assertThat(node.isConnected()).isFalse();
@@ -99,13 +99,19 @@ class NodeKeeperIT {
         billing.shutdown();
 
         stopOrdered = false;
-        checkFor(NodeKeeper.KEEPS_LISTS_FOR);
+        checkFor(Duration.ofHours(1));
         assertThat(node.isConnected()).isTrue();
         assertThat(node.keyOwners("shop").isMine("7")).isTrue();
         assertThat(lists.current().kept()).containsOnlyKeys("billing");
 
-        keeper.check();
-        assertThat(lists.current().kept()).isEmpty();
+        try (GossipNode other =
+                offering("other").seeds(node.advertisedAddress().toString()).start()) {
+            soon().until(() -> node.serf().member(other.serf().self().name()).isPresent());
+            checkFor(NodeKeeper.KEEPS_LISTS_FOR.minusSeconds(1));
+            assertThat(lists.current().kept()).containsOnlyKeys("billing");
+            keeper.check();
+            assertThat(lists.current().kept()).isEmpty();
+        }
     }
 
     @Test

@@ -20,6 +20,7 @@ import java.util.Base64;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.logging.Logger;
 import java.util.zip.GZIPInputStream;
 import javax.net.ssl.HttpsURLConnection;
 import javax.net.ssl.SSLException;
@@ -40,12 +41,25 @@ public final class ExportClient implements Exporters {
     /** The timeouts of a connection apply to each read, and would not end an answer that trickles in. */
     private static final Duration LONGEST_REQUEST = Duration.ofSeconds(15);
 
+    /** Its length is a multiple of three, so all headers with it begin alike in base64. */
+    private static final String USER = "importer:";
+
+    /** Shows all headers at the level debug. The application's own requests stay in it. */
+    private static final Logger JDK_LOG = Logger.getLogger("sun.net.www.protocol.http.HttpURLConnection");
+
     private final @Nullable String password;
     private volatile ClientTls tls = ClientTls.ofTheJvm();
 
     /** @param password null if the exporters want a client certificate instead */
     public ExportClient(@Nullable String password) {
         this.password = password;
+        if (password != null && JDK_LOG.getFilter() == null) {
+            JDK_LOG.setFilter(line -> !String.valueOf(line.getMessage()).contains(basic(USER)));
+        }
+    }
+
+    private static String basic(String text) {
+        return "Basic " + Base64.getEncoder().encodeToString(text.getBytes(StandardCharsets.UTF_8));
     }
 
     /**
@@ -130,9 +144,7 @@ public final class ExportClient implements Exporters {
             connection.setRequestProperty("If-None-Match", known);
         }
         if (password != null) {
-            byte[] user = ("importer:" + password).getBytes(StandardCharsets.UTF_8);
-            connection.setRequestProperty(
-                    "Authorization", "Basic " + Base64.getEncoder().encodeToString(user));
+            connection.setRequestProperty("Authorization", basic(USER + password));
         }
         CompletableFuture<Void> end =
                 new CompletableFuture<Void>().orTimeout(LONGEST_REQUEST.toNanos(), TimeUnit.NANOSECONDS);

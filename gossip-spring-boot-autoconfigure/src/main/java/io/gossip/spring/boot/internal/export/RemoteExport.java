@@ -22,6 +22,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
@@ -43,6 +44,9 @@ public final class RemoteExport {
             @Nullable String failure) {}
 
     private record Parsed(Exporters.Download source, Map<String, List<ServiceInstance>> services) {}
+
+    /** Longer than any request. Its thread may die all the same, for instance for lack of memory. */
+    private static final int LONGEST_SECONDS = 30;
 
     private final List<URI> urls;
     private final Exporters exporters;
@@ -94,6 +98,11 @@ public final class RemoteExport {
         return partial;
     }
 
+    /** Whether the last download came from an agent that misses no instance. */
+    boolean wasWhole() {
+        return chosen != null;
+    }
+
     /** Closes all connections. Any thread may call this, and a later download connects again. */
     public void close() {
         for (Exporters.Requests requests : open) {
@@ -102,9 +111,13 @@ public final class RemoteExport {
         }
     }
 
-    private static Answer take(BlockingQueue<Answer> answers) throws InterruptedIOException {
+    private static Answer take(BlockingQueue<Answer> answers) throws IOException {
         try {
-            return answers.take();
+            Answer answer = answers.poll(LONGEST_SECONDS, TimeUnit.SECONDS);
+            if (answer == null) {
+                throw new IOException("no agent has answered within " + LONGEST_SECONDS + " s");
+            }
+            return answer;
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new InterruptedIOException("interrupted");

@@ -23,7 +23,7 @@ public final class RemoteLists {
     /** How long look-ups wait for the first answer. */
     private static final Duration FIRST_WAIT = Duration.ofSeconds(5);
 
-    /** As for an import. By then, other programs may have got the addresses. */
+    /** Counted from the last whole list, as for an import. By then, other programs may have got the addresses. */
     static final Duration KEPT_FOR = Duration.ofHours(1);
 
     private static final Logger log = LoggerFactory.getLogger(RemoteLists.class);
@@ -34,13 +34,16 @@ public final class RemoteLists {
     private volatile CompletableFuture<?> firstAnswer = CompletableFuture.completedFuture(null);
     private volatile @Nullable String trouble;
     private @Nullable Poller poller;
-    private @Nullable Long answeredAt;
+    private long confirmedAt;
+    private boolean inOrder;
+    private boolean warned;
 
     /** @param export null if the application calls no cluster from outside */
     public RemoteLists(@Nullable RemoteExport export, SpareLists lists, LongSupplier nanoTime) {
         this.export = export;
         this.lists = lists;
         this.nanoTime = nanoTime;
+        this.confirmedAt = nanoTime.getAsLong();
     }
 
     /** Completes soon, when the lists are no longer empty merely because the application has just started. */
@@ -48,7 +51,7 @@ public final class RemoteLists {
         return firstAnswer;
     }
 
-    /** Why the last download has failed; null if it has not. */
+    /** Why the lists may be out of date; null if they are not. */
     public @Nullable String trouble() {
         return trouble;
     }
@@ -77,26 +80,31 @@ public final class RemoteLists {
     }
 
     void poll(RemoteExport source) {
+        boolean expired = nanoTime.getAsLong() - confirmedAt >= KEPT_FOR.toNanos();
+        Map<String, List<ServiceInstance>> services =
+                expired ? Map.of() : lists.current().remote();
         try {
-            Map<String, List<ServiceInstance>> services =
-                    source.download(lists.current().remote());
-            lists.remote(services);
-            if (answeredAt == null || trouble != null) {
-                log.info("The cluster in gossip.remote.urls offers {} services", services.size());
+            services = source.download(services);
+            if (source.wasWhole()) {
+                confirmedAt = nanoTime.getAsLong();
+                if (!inOrder) {
+                    log.info("The cluster in gossip.remote.urls offers {} services", services.size());
+                }
+                inOrder = true;
+                warned = false;
             }
-            answeredAt = nanoTime.getAsLong();
-            trouble = null;
+            trouble = source.wasWhole() ? null : "the agents may be missing instances: they are starting, or cut off";
         } catch (IOException e) {
-            if (trouble == null) {
+            if (!warned) {
                 log.warn(
                         "Cannot read the services from gossip.remote.urls, and will keep trying{}: {}",
-                        answeredAt == null ? "" : ". The last lists stay in use for an hour",
+                        services.isEmpty() ? "" : ". The last lists stay in use for an hour",
                         e.getMessage());
             }
+            inOrder = false;
+            warned = true;
             trouble = e.getMessage();
-            if (answeredAt != null && nanoTime.getAsLong() - answeredAt >= KEPT_FOR.toNanos()) {
-                lists.remote(Map.of());
-            }
         }
+        lists.remote(services);
     }
 }

@@ -89,6 +89,19 @@ class RemoteListsTest implements Exporters {
     }
 
     @Test
+    void partialListsKeepAnInstanceThatTheyLackForAnHour() {
+        answers.put("a", whole("old"));
+        poll();
+        answers.put("a", new Download(null, json("{'live':" + billing("new") + "}"), false));
+
+        nanos += RemoteLists.KEPT_FOR.toNanos() - 1;
+        assertThat(poll()).containsExactly("old", "new");
+        assertThat(remote.trouble()).contains("may be missing instances");
+        nanos++;
+        assertThat(poll()).containsExactly("new");
+    }
+
+    @Test
     void keepsItsListsForAnHourWithoutAnAnswerAndWarnsOnce() {
         answers.put("a", whole("1"));
         poll();
