@@ -106,7 +106,9 @@ final class UnknownProperties {
         if ((similar.isEmpty() && !inOurGroup) || isDescribed(name)) {
             return Optional.empty();
         }
-        String meant = similar.stream().map(Object::toString).collect(Collectors.joining(" or "));
+        String meant = similar.stream()
+                .filter(property -> !fatal || KEYS.isAncestorOf(property) || CERTIFICATES.isAncestorOf(property))
+                .map(Object::toString).collect(Collectors.joining(" or "));
         if (fatal) {
             throw new ConfigurationException(name.toString(), "unknown", "named " + (meant.isEmpty() ? KEY : meant));
         }

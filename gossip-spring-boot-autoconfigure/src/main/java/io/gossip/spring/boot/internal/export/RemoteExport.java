@@ -36,7 +36,7 @@ import org.jspecify.annotations.Nullable;
 public final class RemoteExport {
 
     /** What one agent has sent, or why it has sent nothing. */
-    private record Answer(
+    private record Reply(
             URI url,
             Exporters.Requests requests,
             Map<String, List<ServiceInstance>> services,
@@ -53,7 +53,7 @@ public final class RemoteExport {
     private final Executor executor;
     private final Set<Exporters.Requests> open = ConcurrentHashMap.newKeySet();
     private volatile @Nullable Parsed parsed;
-    private @Nullable Answer chosen;
+    private @Nullable Reply chosen;
 
     /** @param executor runs several requests at once */
     public RemoteExport(List<URI> urls, Exporters exporters, Executor executor) {
@@ -75,13 +75,13 @@ public final class RemoteExport {
         }
         chosen = null;
         close();
-        BlockingQueue<Answer> answers = new LinkedBlockingQueue<>();
+        BlockingQueue<Reply> answers = new LinkedBlockingQueue<>();
         AtomicInteger expected = new AtomicInteger(urls.size());
         urls.forEach(url -> executor.execute(() -> askEachAddress(url, expected, answers)));
         Map<String, List<ServiceInstance>> partial = null;
         Set<String> failures = new TreeSet<>();
         for (int received = 0; received < expected.get(); received++) {
-            Answer answer = take(answers);
+            Reply answer = take(answers);
             if (answer.whole) {
                 chosen = answer;
                 open.stream().filter(other -> !other.equals(answer.requests)).forEach(Exporters.Requests::close);
@@ -111,9 +111,9 @@ public final class RemoteExport {
         }
     }
 
-    private static Answer take(BlockingQueue<Answer> answers) throws IOException {
+    private static Reply take(BlockingQueue<Reply> answers) throws IOException {
         try {
-            Answer answer = answers.poll(LONGEST_SECONDS, TimeUnit.SECONDS);
+            Reply answer = answers.poll(LONGEST_SECONDS, TimeUnit.SECONDS);
             if (answer == null) {
                 throw new IOException("no agent has answered within " + LONGEST_SECONDS + " s");
             }
@@ -124,7 +124,7 @@ public final class RemoteExport {
         }
     }
 
-    private void askEachAddress(URI url, AtomicInteger expected, Queue<Answer> answers) {
+    private void askEachAddress(URI url, AtomicInteger expected, Queue<Reply> answers) {
         List<@Nullable InetAddress> addresses = new ArrayList<>();
         exporters.addressesOf(url).stream()
                 .distinct()
@@ -139,7 +139,7 @@ public final class RemoteExport {
         }
     }
 
-    private Answer ask(URI url, Exporters.Requests requests) {
+    private Reply ask(URI url, Exporters.Requests requests) {
         open.add(requests);
         try {
             Exporters.Download download = Objects.requireNonNull(requests.next(null));
@@ -150,9 +150,9 @@ public final class RemoteExport {
                 last = new Parsed(download, read(download));
                 parsed = last;
             }
-            return new Answer(url, requests, last.services, download.whole(), null);
+            return new Reply(url, requests, last.services, download.whole(), null);
         } catch (Throwable e) { // whatever it is, the download waits for an answer
-            return new Answer(url, requests, Map.of(), false, Printable.of(String.valueOf(e.getMessage())));
+            return new Reply(url, requests, Map.of(), false, Printable.of(String.valueOf(e.getMessage())));
         }
     }
 
