@@ -276,6 +276,9 @@ final class ArchitectureRules {
                 .that()
                 .doNotHaveFullyQualifiedName(AdvertiseAddress.class.getName())
                 .and()
+                // It passes on what Netty asks of a selector provider.
+                .doNotHaveFullyQualifiedName("io.gossip.runtime.netty.OwnSelectors")
+                .and()
                 // Trust managers and key managers have to override methods with a socket as parameter.
                 .areNotAssignableTo(X509ExtendedTrustManager.class)
                 .and()
