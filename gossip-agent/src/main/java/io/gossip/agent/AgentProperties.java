@@ -90,6 +90,11 @@ record AgentProperties(
         if (!properties.enabled()) {
             throw new ConfigurationException("gossip.enabled", false, "true for the agent");
         }
+        // It would make the agent ignore its seeds and its key.
+        if (!properties.remote().urls().isEmpty()) {
+            throw new ConfigurationException(
+                    "gossip.remote.urls", "set", "absent for the agent; unset GOSSIP_REMOTE_URLS");
+        }
     }
 
     /** Without environment variables: Kubernetes sets GOSSIP_AGENT_PORT and others for a service named gossip-agent. */

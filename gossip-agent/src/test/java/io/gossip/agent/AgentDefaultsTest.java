@@ -69,6 +69,7 @@ class AgentDefaultsTest {
             gossip.agent.eureka.enable=true                 | gossip.agent.eureka.enable is unknown, but
             gossip.agent.eureka.pasword=SECRET              | gossip.agent.eureka.pasword is unknown, but
             gossip.enabled=false                            | gossip.enabled is false, but must be true
+            gossip.remote.urls=https://a                    | gossip.remote.urls is set, but must be absent
             gossip.agent.check=tcp://localhost:1            | gossip.registration.service-name is missing, but
             """)
     void anInvalidPropertyIsNamedWithItsValue(String property, String message) {

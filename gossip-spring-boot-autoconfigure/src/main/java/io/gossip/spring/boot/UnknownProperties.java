@@ -108,7 +108,8 @@ final class UnknownProperties {
         }
         String meant = similar.stream()
                 .filter(property -> !fatal || KEYS.isAncestorOf(property) || CERTIFICATES.isAncestorOf(property))
-                .map(Object::toString).collect(Collectors.joining(" or "));
+                .map(Object::toString)
+                .collect(Collectors.joining(" or "));
         if (fatal) {
             throw new ConfigurationException(name.toString(), "unknown", "named " + (meant.isEmpty() ? KEY : meant));
         }

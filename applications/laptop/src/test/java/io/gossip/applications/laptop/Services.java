@@ -57,6 +57,9 @@ final class Services {
                         Map.of()));
         if (arguments.length > 2) {
             builder.bind(arguments[2], port + 2).seeds(arguments[3]).encryptionKey(arguments[4]);
+        } else {
+            // The defaults of the starter.
+            builder.bind("127.0.0.1", 7946).portFallback(9).joinLocalNodes(true);
         }
         try (GossipNode node = builder.start()) {
             node.serf()

@@ -108,8 +108,9 @@ public final class GossipEndpointAutoConfiguration {
             Serf serf,
             GossipProperties properties,
             ObjectProvider<ServiceStatus> serviceStatus,
-            ObjectProvider<ServiceWeight> serviceWeight) {
-        return new GossipOperations(serf, properties, serviceStatus, serviceWeight);
+            ObjectProvider<ServiceWeight> serviceWeight,
+            EmergencyFile emergency) {
+        return new GossipOperations(serf, properties, serviceStatus, serviceWeight, emergency::stopsNode);
     }
 
     @Bean

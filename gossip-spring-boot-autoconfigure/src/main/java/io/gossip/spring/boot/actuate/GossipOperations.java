@@ -11,6 +11,7 @@ import io.gossip.serf.QueryResult;
 import io.gossip.serf.Serf;
 import io.gossip.spring.boot.GossipPorts;
 import io.gossip.spring.boot.GossipProperties;
+import io.gossip.spring.boot.internal.EmergencyFile;
 import io.gossip.spring.boot.internal.ServiceWeight;
 import io.gossip.spring.boot.registry.ServiceStatus;
 import io.gossip.wire.Bytes;
@@ -23,6 +24,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletionException;
+import java.util.function.BooleanSupplier;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -82,10 +84,13 @@ final class GossipOperations {
     /** The actuator mixes the parameters of the URL with the fields, and Spring Security can read these two there. */
     private static final Set<String> ALWAYS_TAKEN = Set.of("operation", "_csrf", "access_token");
 
+    private static final Set<Operation> OF_THIS_INSTANCE = Set.of(Operation.LEAVE, Operation.STATUS, Operation.WEIGHT);
+
     /** Shorter than any key, which an answer must not repeat. */
     private static final Pattern NAME_OF_A_FIELD = Pattern.compile("[\\w.-]{1,20}");
 
     private final Serf serf;
+    private final BooleanSupplier stopped;
     private final GossipPorts ports;
     private final List<String> seeds;
     private final ObjectProvider<ServiceStatus> service;
@@ -95,7 +100,9 @@ final class GossipOperations {
             Serf serf,
             GossipProperties properties,
             ObjectProvider<ServiceStatus> service,
-            ObjectProvider<ServiceWeight> serviceWeight) {
+            ObjectProvider<ServiceWeight> serviceWeight,
+            BooleanSupplier stopped) {
+        this.stopped = stopped;
         this.serf = serf;
         this.ports = GossipPorts.of(properties);
         this.seeds = properties.seeds() == null ? List.of() : ports.withPort(properties.seeds());
@@ -199,6 +206,10 @@ final class GossipOperations {
         try {
             if (operation != Operation.FORCE_LEAVE && operation != Operation.JOIN) {
                 checkIsThisNode(operation, node);
+            }
+            // A node that sees only itself would report that all members have got the new key.
+            if (stopped.getAsBoolean() && !OF_THIS_INSTANCE.contains(operation)) {
+                throw new IllegalStateException(EmergencyFile.STOPPED);
             }
             Map<String, Object> result = switch (operation) {
                 case LEAVE -> leave();

@@ -5,6 +5,7 @@ import io.gossip.GossipNode;
 import io.gossip.serf.Serf;
 import io.gossip.spring.boot.GossipAutoConfiguration;
 import io.gossip.spring.boot.GossipProperties;
+import io.gossip.spring.boot.internal.EmergencyFile;
 import io.gossip.spring.boot.internal.SpringTests;
 import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.ListableBeanFactory;
@@ -44,6 +45,7 @@ public final class GossipBusAutoConfiguration {
             @Qualifier("busJsonConverter") MessageConverter converter,
             BusConsumer consumer,
             GossipProperties gossip,
+            EmergencyFile emergency,
             ListableBeanFactory beans) {
         if (gossip.ssl().names() == CertifiedNames.VERIFIED) {
             warnOfListener(
@@ -60,7 +62,8 @@ public final class GossipBusAutoConfiguration {
                 properties.getDestination(),
                 new BusJson(mapper.getIfAvailable(JsonMapper::shared), converter),
                 consumer,
-                () -> serf.encrypted() || (test && !node.isConnected()));
+                () -> serf.encrypted() || (test && !node.isConnected()),
+                emergency::stopsNode);
     }
 
     /** Verified names promise protection from a compromised member, but an event has no proven sender. */

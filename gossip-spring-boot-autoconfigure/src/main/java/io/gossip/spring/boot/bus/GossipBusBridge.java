@@ -3,6 +3,7 @@ package io.gossip.spring.boot.bus;
 import io.gossip.runtime.LogLimiter;
 import io.gossip.serf.Serf;
 import io.gossip.spring.boot.event.GossipUserEvent;
+import io.gossip.spring.boot.internal.EmergencyFile;
 import java.time.Duration;
 import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
@@ -44,6 +45,7 @@ final class GossipBusBridge implements BusBridge, DisposableBean {
     private final BusJson json;
     private final BusConsumer consumer;
     private final BooleanSupplier isProtected;
+    private final BooleanSupplier stopped;
     private final LogLimiter limiter = new LogLimiter(System::nanoTime);
     private final long startMillis = System.currentTimeMillis();
 
@@ -53,8 +55,16 @@ final class GossipBusBridge implements BusBridge, DisposableBean {
      * @param destination name of the user events
      * @param consumer handles events that are addressed to this application
      * @param isProtected whether strangers cannot send events to the node
+     * @param stopped whether the emergency file stops the node
      */
-    GossipBusBridge(Serf serf, String destination, BusJson json, BusConsumer consumer, BooleanSupplier isProtected) {
+    GossipBusBridge(
+            Serf serf,
+            String destination,
+            BusJson json,
+            BusConsumer consumer,
+            BooleanSupplier isProtected,
+            BooleanSupplier stopped) {
+        this.stopped = stopped;
         this.serf = serf;
         this.sender = new BusSender(serf, destination);
         this.destination = destination;
@@ -76,6 +86,9 @@ final class GossipBusBridge implements BusBridge, DisposableBean {
             throw new IllegalStateException(UNPROTECTED);
         }
         if (event.getSource() instanceof AbstractBusEndpoint) {
+            if (stopped.getAsBoolean()) {
+                throw new IllegalStateException(EmergencyFile.STOPPED);
+            }
             sender.sendAndWait(json.write(event));
         } else {
             sender.send(json.write(event));

@@ -48,7 +48,7 @@ public final class GatedReadiness extends ReadinessStateHealthIndicator {
                 new ReadinessGate(
                         name,
                         seeds,
-                        new RealNode(beans.getBean(GossipNode.class)),
+                        new RealNode(beans.getBean(GossipNode.class), beans.getBean(NodeKeeper.class)),
                         beans.getBeanProvider(AddressLookup.class).getIfAvailable(SeedLookup::new),
                         GatedReadiness::inBackground,
                         System::nanoTime));
@@ -71,11 +71,11 @@ public final class GatedReadiness extends ReadinessStateHealthIndicator {
         }
     }
 
-    private record RealNode(GossipNode node) implements ReadinessGate.Node {
+    private record RealNode(GossipNode node, NodeKeeper keeper) implements ReadinessGate.Node {
 
         @Override
         public boolean isConnected() {
-            return node.isConnected();
+            return keeper.isReconnecting() || node.isConnected();
         }
 
         @Override

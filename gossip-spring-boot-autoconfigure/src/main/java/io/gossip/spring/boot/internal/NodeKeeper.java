@@ -63,6 +63,11 @@ public final class NodeKeeper {
         return trouble;
     }
 
+    /** Whether the node lacks its connection just for the moment, and not because anyone wants that. */
+    boolean isReconnecting() {
+        return owesConnection && !stopOrdered.getAsBoolean();
+    }
+
     /** Takes over a node that has not connected because the emergency file stops it. */
     public void holdBack() {
         owesConnection = true;

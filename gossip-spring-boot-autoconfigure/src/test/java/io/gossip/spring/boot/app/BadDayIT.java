@@ -8,6 +8,7 @@ import io.gossip.GossipNode;
 import io.gossip.serf.Serf;
 import io.gossip.spring.boot.BreakableNode;
 import io.gossip.spring.boot.event.GossipUserEvent;
+import io.gossip.spring.boot.internal.EmergencyFile;
 import io.gossip.spring.boot.registry.GossipRegistration;
 import io.gossip.spring.boot.registry.GossipServiceRegistry;
 import io.gossip.testing.FreePorts;
@@ -90,7 +91,7 @@ class BadDayIT {
     @Test
     void anApplicationStartsStoppedAndShowsThatUntilTheFileIsGone() throws IOException {
         Files.writeString(file(), STOPPED);
-        start("--gossip.fail-fast=true");
+        start("--gossip.fail-fast=true", "--management.endpoint.gossip.access=unrestricted");
 
         assertThat(shop.getBean(BreakableNode.class).attempts())
                 .as("it never opens a socket")
@@ -101,6 +102,7 @@ class BadDayIT {
         assertThat(get("/health/gossip")).contains("UP", "emergencyFile", "lists billing (1), and it stops the node");
         assertThat(get("/gossippage/state")).contains("lists billing (1)");
         assertThat(gauge()).isOne();
+        assertThat(post(Map.of("operation", "reachability"))).contains(EmergencyFile.STOPPED);
         assertThat(file()).as("the application never writes it").hasContent(STOPPED);
 
         Files.delete(file());
@@ -172,6 +174,14 @@ class BadDayIT {
         return RestClient.create()
                 .get()
                 .uri("http://127.0.0.1:" + shop.getEnvironment().getProperty("local.server.port") + "/actuator" + path)
+                .exchange((request, response) -> response.bodyTo(String.class));
+    }
+
+    private String post(Map<String, String> operation) {
+        return RestClient.create()
+                .post()
+                .uri("http://127.0.0.1:" + shop.getEnvironment().getProperty("local.server.port") + "/actuator/gossip")
+                .body(operation)
                 .exchange((request, response) -> response.bodyTo(String.class));
     }
 

@@ -82,6 +82,9 @@ class NodeKeeperIT {
 
         checkFor(NodeKeeper.KEEPS_LISTS_FOR.multipliedBy(2));
         assertThat(keeper.trouble()).contains("no room for sockets");
+        assertThat(keeper.isReconnecting())
+                .as("so the gate for readiness stays closed")
+                .isTrue();
         assertThat(lists.current().kept()).containsKey("billing");
 
         faults.refuseSockets(false);
@@ -95,6 +98,7 @@ class NodeKeeperIT {
         stopOrdered = true;
         checkFor(Duration.ofHours(1));
         assertThat(node.isConnected()).isFalse();
+        assertThat(keeper.isReconnecting()).isFalse();
         assertThat(node.keyOwners("shop").ownerOf("7")).isEmpty();
         billing.shutdown();
 
