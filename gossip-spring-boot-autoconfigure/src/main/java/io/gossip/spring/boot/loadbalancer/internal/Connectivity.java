@@ -27,6 +27,9 @@ public final class Connectivity {
     /** With more entries than this, those without a recent answer are dropped. That costs each a further test. */
     static final int MANY = 4_096;
 
+    /** Longer than a process is watched after its last call, so an instance that is forgotten would be tested anyway. */
+    private static final long FORGET_NANOS = Duration.ofMinutes(10).toNanos();
+
     /** The most instances that are tested for one call. */
     public static final int MOST_TESTS = 16;
 
@@ -49,6 +52,7 @@ public final class Connectivity {
     private final LongSupplier nanoTime;
     private final RefusedInstances refused;
     private final Map<InstanceAddress, Accepted> accepted = new ConcurrentHashMap<>();
+    private volatile long lastCleanUp;
 
     /** @param avoids whether to remember refusals, so that calls avoid such instances */
     public Connectivity(
@@ -61,6 +65,7 @@ public final class Connectivity {
         this.tests = tests;
         this.nanoTime = nanoTime;
         this.refused = new RefusedInstances(nanoTime);
+        this.lastCleanUp = nanoTime.getAsLong();
     }
 
     /** Whether an instance has recently refused a connection, or its process has ended. Takes no lock. */
@@ -173,8 +178,19 @@ public final class Connectivity {
 
     private void remember(InstanceAddress address, boolean testable) {
         long now = nanoTime.getAsLong();
-        if (accepted.put(address, new Accepted(now, testable)) == null && accepted.size() > MANY) {
+        if (accepted.put(address, new Accepted(now, testable)) == null) {
+            cleanUp(now);
+        }
+    }
+
+    /** Where each deployment brings new addresses, most entries would belong to instances that no longer exist. */
+    private void cleanUp(long now) {
+        if (accepted.size() > MANY) {
             accepted.values().removeIf(known -> now - known.nanos >= ANSWER_HOLDS_FOR.toNanos());
+        } else if (now - lastCleanUp >= FORGET_NANOS / 10) {
+            lastCleanUp = now;
+            // The others stay, because another test without a result would hold up a call for half a second.
+            accepted.values().removeIf(known -> known.testable && now - known.nanos >= FORGET_NANOS);
         }
     }
 }

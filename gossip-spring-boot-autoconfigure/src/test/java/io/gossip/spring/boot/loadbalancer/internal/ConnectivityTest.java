@@ -111,4 +111,31 @@ class ConnectivityTest {
         assertThat(connectivity.needsTest(one)).isTrue();
         assertThat(connectivity.needsTest(instance(2))).isFalse();
     }
+
+    @Test
+    void aNewInstanceDisplacesThoseThatHaveNotAnsweredForLong() {
+        hosts.running.add("node-1");
+        hosts.running.add("node-2");
+        connectivity.answered(one);
+        connectivity.answered(instance(2));
+        hosts.pass(Duration.ofMinutes(9));
+        connectivity.answered(instance(2));
+        hosts.pass(Duration.ofMinutes(1));
+
+        connectivity.answered(instance(3));
+
+        assertThat(connectivity.needsTest(one)).isTrue();
+        assertThat(connectivity.needsTest(instance(2))).isFalse();
+    }
+
+    @Test
+    void aNewInstanceDoesNotBringBackATestWithoutAResult() {
+        hosts.silent.add(1);
+        connectivity.test(one);
+        hosts.pass(Duration.ofDays(1));
+
+        connectivity.answered(instance(2));
+
+        assertThat(connectivity.needsTest(one)).isFalse();
+    }
 }
