@@ -19,6 +19,7 @@ import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
+import org.springframework.boot.http.client.reactive.ClientHttpConnectorBuilder;
 import org.springframework.boot.restclient.autoconfigure.RestClientBuilderConfigurer;
 import org.springframework.boot.webclient.WebClientCustomizer;
 import org.springframework.cloud.client.loadbalancer.LoadBalanced;
@@ -27,9 +28,9 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.core.NestedExceptionUtils;
 import org.springframework.grpc.client.GrpcChannelFactory;
 import org.springframework.http.HttpMethod;
-import org.springframework.http.client.ReactorResourceFactory;
 import org.springframework.web.client.RestClient;
 import org.springframework.web.reactive.function.client.WebClient;
+import reactor.netty.http.client.HttpClient;
 import reactor.netty.resources.ConnectionProvider;
 
 /** An application that calls all services at a fixed rate, whether or not earlier calls have ended. It configures no retries. */
@@ -68,15 +69,13 @@ class Caller {
     /** By default, Reactor Netty keeps a pool for each address that it has ever called, with the closed connections in it. */
     @Bean
     @ConditionalOnBooleanProperty("evict-pools")
-    ReactorResourceFactory evictingPools() {
-        ReactorResourceFactory resources = new ReactorResourceFactory();
-        resources.setUseGlobalResources(false);
-        resources.setConnectionProviderSupplier(() -> ConnectionProvider.builder("evicting")
+    ClientHttpConnectorBuilder<?> evictingPools() {
+        ConnectionProvider pools = ConnectionProvider.builder("evicting")
                 .maxConnections(500)
                 .evictInBackground(Duration.ofSeconds(30))
                 .disposeInactivePoolsInBackground(Duration.ofSeconds(30), Duration.ofMinutes(1))
-                .build());
-        return resources;
+                .build();
+        return ClientHttpConnectorBuilder.reactor().withHttpClientFactory(() -> HttpClient.create(pools));
     }
 
     private void keepCalling(ApplicationContext context, String service) {

@@ -18,12 +18,8 @@ final class Cluster {
     static final int REPLICAS = 3;
     static final int EUREKA_PORT = 8761;
 
-    /** Has the default settings, and calls with the JDK's HTTP client. */
+    /** Has the default settings, and calls with the JDK's HTTP client. The others route by key and zone, and use Reactor Netty. */
     static final String BLOCKING_CALLER = "rest-client";
-    /** Routes by key and by zone, and calls with Reactor Netty. */
-    static final String REACTIVE_CALLER = "web-client";
-    /** The same, but Reactor Netty drops its pools of connections to addresses that are no longer called. */
-    static final String EVICTING_CALLER = "web-client-evicting";
 
     static final String AGENT = "agent";
 
@@ -57,9 +53,9 @@ final class Cluster {
         List<String> routing =
                 new ArrayList<>(List.of("--gossip.zone=zone-0", "--gossip.loadbalancer.zone-overload=1.25"));
         routing.add("--gossip.loadbalancer.key-headers." + SERVICES.get(0) + "=" + Caller.KEY);
-        permanent.add(startCaller(REACTIVE_CALLER, "127.0.2.2", routing));
-        routing.add("--evict-pools=true");
-        permanent.add(startCaller(EVICTING_CALLER, "127.0.2.3", routing));
+        permanent.add(startCaller("web-client-1", "127.0.2.2", routing));
+        routing.add("--evict-pools=" + Boolean.parseBoolean(System.getenv("EVICT_POOLS")));
+        permanent.add(startCaller("web-client-2", "127.0.2.3", routing));
         permanent.add(agent);
     }
 
@@ -127,7 +123,9 @@ final class Cluster {
     }
 
     private String operate(String operation, String field, String value) throws IOException, InterruptedException {
-        return permanent.get(0).post("/actuator/gossip", "{\"operation\":\"%s\",\"%s\":\"%s\"}".formatted(operation, field, value));
+        return permanent
+                .get(0)
+                .post("/actuator/gossip", "{\"operation\":\"%s\",\"%s\":\"%s\"}".formatted(operation, field, value));
     }
 
     private Child startSecondAgent() throws IOException, InterruptedException {
