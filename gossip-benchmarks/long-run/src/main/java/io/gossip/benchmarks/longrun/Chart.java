@@ -3,6 +3,7 @@ package io.gossip.benchmarks.longrun;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
 import java.util.stream.DoubleStream;
 
@@ -33,7 +34,11 @@ final class Chart {
         int bottom = LEGEND;
         for (Quantity quantity : Quantity.values()) {
             bottom += PANEL;
-            chart.panel(quantity, bottom);
+            chart.panel(quantity.label, quantity::of, bottom);
+            if (quantity == Quantity.HEAP) {
+                bottom += PANEL;
+                chart.panel("the same, above its lowest value, KB", chart::heapGrowth, bottom);
+            }
         }
         chart.timeAxis(bottom + 20);
         return chart.svg(bottom + 56, events.stream().mapToInt(Event::replaced).sum());
@@ -42,20 +47,29 @@ final class Chart {
     private void legend() {
         int line = 0;
         for (String process : samples.keySet()) {
-            int x = 14 + 140 * line;
+            int x = 14 + 160 * line;
             add("<path class=\"line line%d\" d=\"M%d %dh32\"/>", line++, x, LEGEND - 5);
             text(x + 40, LEGEND, "plain", process);
         }
     }
 
-    private void panel(Quantity quantity, int bottom) {
+    /** A slow leak hardly shows beside the whole heap. */
+    private double heapGrowth(Sample sample) {
+        long lowest = samples.get(sample.process()).stream()
+                .mapToLong(Sample::heap)
+                .min()
+                .orElseThrow();
+        return (sample.heap() - lowest) / 1e3;
+    }
+
+    private void panel(String label, ToDoubleFunction<Sample> value, int bottom) {
         double step = roundUp(samples.values().stream()
                         .flatMap(List::stream)
-                        .mapToDouble(quantity::of)
+                        .mapToDouble(value)
                         .max()
                         .orElseThrow()
                 / 2);
-        text(14, bottom - PLOT - 14, "strong", quantity.label);
+        text(14, bottom - PLOT - 14, "strong", label);
         for (int i = 0; i <= 2; i++) {
             int y = bottom - i * PLOT / 2;
             add("<path class=\"grid\" d=\"M%d %dH%d\"/>", LEFT, y, RIGHT);
@@ -68,14 +82,14 @@ final class Chart {
                             Locale.ROOT,
                             "%.1f,%.1f",
                             x((sample.time() - start) / 60_000.0),
-                            bottom - quantity.of(sample) / step * PLOT / 2))
+                            bottom - value.applyAsDouble(sample) / step * PLOT / 2))
                     .collect(Collectors.joining(" "));
             add("<polyline class=\"line line%d\" points=\"%s\"/>", line++, points);
         }
     }
 
     private void timeAxis(int y) {
-        long step = Math.round(roundUp(Math.floor(minutes) / 6));
+        long step = Math.round(roundUp(Math.floor(minutes) / 7));
         for (long minute = 0; minute <= minutes; minute += step) {
             text(x(minute), y, "weak small middle", minute);
         }
