@@ -105,7 +105,7 @@ public final class RemoteExport {
 
     /** Closes all connections. Any thread may call this, and a later download connects again. */
     public void close() {
-        for (Exporters.Requests requests : open) {
+        for (Exporters.Requests requests : List.copyOf(open)) {
             open.remove(requests);
             requests.close();
         }
