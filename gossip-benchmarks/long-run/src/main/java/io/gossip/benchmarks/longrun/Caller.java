@@ -68,7 +68,7 @@ class Caller {
 
     /** By default, Reactor Netty keeps a pool for each address that it has ever called, with the closed connections in it. */
     @Bean
-    @ConditionalOnBooleanProperty("evict-pools")
+    @ConditionalOnBooleanProperty("caller.evicts")
     ClientHttpConnectorBuilder<?> evictingPools() {
         ConnectionProvider pools = ConnectionProvider.builder("evicting")
                 .maxConnections(500)

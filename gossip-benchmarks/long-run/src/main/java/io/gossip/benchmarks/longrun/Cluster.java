@@ -54,7 +54,7 @@ final class Cluster {
                 new ArrayList<>(List.of("--gossip.zone=zone-0", "--gossip.loadbalancer.zone-overload=1.25"));
         routing.add("--gossip.loadbalancer.key-headers." + SERVICES.get(0) + "=" + Caller.KEY);
         permanent.add(startCaller("web-client-1", "127.0.2.2", routing));
-        routing.add("--evict-pools=" + Boolean.parseBoolean(System.getenv("EVICT_POOLS")));
+        routing.add("--caller.evicts=" + Boolean.parseBoolean(System.getenv("EVICT_POOLS")));
         permanent.add(startCaller("web-client-2", "127.0.2.3", routing));
         permanent.add(agent);
     }
