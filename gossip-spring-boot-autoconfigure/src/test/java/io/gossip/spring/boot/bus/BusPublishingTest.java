@@ -1,6 +1,7 @@
 package io.gossip.spring.boot.bus;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.awaitility.Awaitility.await;
@@ -16,6 +17,7 @@ import io.gossip.runtime.Subscription;
 import io.gossip.serf.Serf;
 import io.gossip.spring.boot.GossipAutoConfiguration;
 import io.gossip.spring.boot.GossipBuilderCustomizer;
+import io.gossip.spring.boot.internal.EmergencyFile;
 import io.gossip.spring.boot.test.VirtualMembers;
 import io.gossip.wire.Bytes;
 import java.time.Duration;
@@ -111,6 +113,17 @@ class BusPublishingTest {
 
         members.recover(member);
         await().until(() -> atMember.size() == 1);
+    }
+
+    @Test
+    void theCallOfAnEndpointFailsWhileTheEmergencyFileStopsTheNode() {
+        GossipBusBridge stopped =
+                new GossipBusBridge(context.getBean(Serf.class), "bus", null, null, () -> true, () -> true);
+        RefreshBusEndpoint endpoint = new RefreshBusEndpoint(context, "shop:1", new PathDestinationFactory());
+
+        assertThatIllegalStateException()
+                .isThrownBy(() -> stopped.send(new RefreshRemoteApplicationEvent(endpoint, "shop:1", () -> "**")))
+                .withMessage(EmergencyFile.STOPPED);
     }
 
     @Test
