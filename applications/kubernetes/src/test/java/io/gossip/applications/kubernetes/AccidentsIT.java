@@ -18,6 +18,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
+import javax.naming.NamingException;
+import javax.naming.directory.InitialDirContext;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -47,6 +49,9 @@ class AccidentsIT {
     private static final int HTTP = 8080;
     private static final int GOSSIP_PORT = 7946;
 
+    /** As in {@code with-kubernetes}. */
+    private static final String DNS_SERVER = "10.244.0.1";
+
     /** No pod hangs here, so a shorter one would just count how busy the machine is. */
     private static final Duration CALL_TIMEOUT = Duration.ofSeconds(15);
 
@@ -67,6 +72,15 @@ class AccidentsIT {
         pods = depot.awaitReady("work", 2);
         caller = depot.awaitReady("caller", 1).get(0);
         calls = new Calls(caller, CALL_TIMEOUT);
+        // Until then, DNS has cached that no pod is ready, and a wrong pod would get through, as the manual says.
+        patiently().ignoreExceptions().until(() -> addressesOf("gossip-ready.depot.svc.cluster.local") == 3);
+    }
+
+    private static int addressesOf(String name) throws NamingException {
+        return new InitialDirContext()
+                .getAttributes("dns://" + DNS_SERVER + "/" + name, new String[] {"A"})
+                .get("A")
+                .size();
     }
 
     @BeforeEach
