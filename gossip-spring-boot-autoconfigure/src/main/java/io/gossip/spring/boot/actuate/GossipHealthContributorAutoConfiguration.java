@@ -31,8 +31,7 @@ public final class GossipHealthContributorAutoConfiguration {
         return new GossipHealthIndicator(node, downWhenIsolated, health -> {
             Optional.ofNullable(emergency.status()).ifPresent(status -> health.withDetail("emergencyFile", status));
             Optional.ofNullable(remote.trouble()).ifPresent(why -> health.withDetail("remote", why));
-            Optional.ofNullable(keeper.trouble())
-                    .ifPresent(why -> health.down().withDetail("error", "The node cannot start again: " + why));
+            Optional.ofNullable(keeper.trouble()).ifPresent(why -> health.down().withDetail("error", why));
         });
     }
 }

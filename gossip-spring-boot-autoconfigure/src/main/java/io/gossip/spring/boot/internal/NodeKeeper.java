@@ -45,6 +45,7 @@ public final class NodeKeeper {
     /** The members of a broken node. Its seeds may be gone by now, or it may be the seed itself. */
     private List<String> members = List.of();
 
+    private String brokenBy = "";
     private long pause;
     private long lastAttempt;
     private long lastAlone;
@@ -58,7 +59,7 @@ public final class NodeKeeper {
         this.lastAttempt = nanoTime.getAsLong();
     }
 
-    /** Why the last attempt to connect has failed; null if it has not. */
+    /** What has broken the node, and why it does not run again yet; null if nothing is wrong. */
     public @Nullable String trouble() {
         return trouble;
     }
@@ -90,9 +91,9 @@ public final class NodeKeeper {
             disconnect();
         } else if (running && waited >= pause && node.failure().isPresent()) {
             members = someMembers();
-            log.warn(
-                    "Replacing the node, which is broken: {}",
-                    String.valueOf(node.failure().orElse(null)));
+            brokenBy = node.failure().map(failure -> failure + ". ").orElse("");
+            trouble = brokenBy + "The node is being replaced";
+            log.warn("The node is broken: {}", trouble);
             disconnect();
         }
         if (owesConnection && !stop && waited >= pause) {
@@ -141,12 +142,13 @@ public final class NodeKeeper {
             node.connect();
             owesConnection = false;
             trouble = null;
+            brokenBy = "";
             log.info("The node runs again");
             if (!members.isEmpty()) {
                 var unused = node.serf().join(members);
             }
         } catch (RuntimeException | Error e) {
-            trouble = e.toString();
+            trouble = brokenBy + "The node cannot start again: " + e;
             log.error("Could not start the node again; the next attempt follows in {} s", pause / 1_000_000_000, e);
         }
     }

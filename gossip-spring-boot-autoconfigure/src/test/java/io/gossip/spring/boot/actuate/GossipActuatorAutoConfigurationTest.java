@@ -94,8 +94,9 @@ class GossipActuatorAutoConfigurationTest {
                     loops.close();
                     Health health = indicator.health();
                     assertThat(health.getStatus()).isEqualTo(Status.DOWN);
-                    assertThat(health.getDetails())
-                            .containsEntry("error", "java.lang.IllegalStateException: the event loop has ended");
+                    assertThat(health.getDetails().get("error"))
+                            .asString()
+                            .startsWith("java.lang.IllegalStateException: the event loop has ended");
                 });
     }
 

@@ -81,7 +81,7 @@ class NodeKeeperIT {
         faults.runOutOfMemory();
 
         checkFor(NodeKeeper.KEEPS_LISTS_FOR.multipliedBy(2));
-        assertThat(keeper.trouble()).contains("no room for sockets");
+        assertThat(keeper.trouble()).contains("on purpose", "no room for sockets");
         assertThat(keeper.isReconnecting())
                 .as("so the gate for readiness stays closed")
                 .isTrue();
