@@ -44,6 +44,7 @@ class OptionalLibrariesIT {
      */
     private static final Map<String, String> DEPENDENTS = Map.ofEntries(
             entry("grpc-api", "grpc-.*|spring-grpc-core"),
+            entry("jackson-core", "jackson-databind|spring-boot-jackson|spring-cloud-bus"),
             entry("jackson-databind", "spring-boot-jackson|spring-cloud-bus"),
             entry("jakarta.servlet-api", SERVLET_STACK + "|tomcat-embed-.*|spring-webmvc"),
             entry("micrometer-core", "spring-boot-micrometer-metrics|micrometer-jakarta9"),
