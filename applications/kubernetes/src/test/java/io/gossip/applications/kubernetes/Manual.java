@@ -24,7 +24,7 @@ final class Manual {
 
     /** The blocks of code in a section. */
     static List<String> blocks(String heading) {
-        String section = text().split("\n## " + heading + "\n")[1].split("\n## ")[0];
+        String section = text().split("\n## " + heading + "\n", -1)[1].split("\n## ", -1)[0];
         return BLOCK.matcher(section).results().map(block -> block.group(1)).toList();
     }
 }
