@@ -15,6 +15,7 @@ import java.util.regex.Pattern;
 public final class BusyAgent {
 
     private static final int WARM_UP_SECONDS = 90;
+    private static final int CONNECT_SECONDS = 60;
 
     private final List<Deployment.Follower> followers = new ArrayList<>();
     private final Deployment own = new Deployment("billing", Map.of(), System.currentTimeMillis());
@@ -41,24 +42,32 @@ public final class BusyAgent {
         Side.EAST.agent(1, false, imports);
         Child.await("the agents have joined", 500, () -> member.serf().members().size() == 3);
         Child others = Side.WEST.java("others", OtherClusters.class, List.of());
-        Child laptops = Side.EAST.java("laptops", Laptops.class, List.of(callers));
         deploy(WARM_UP_SECONDS);
 
-        others.ask("");
-        laptops.ask("");
-        Duration before = agent.info().totalCpuDuration().orElseThrow();
-        long bytes = linkBytes();
-        Samples delays = deploy(seconds);
-        Duration busy = agent.info().totalCpuDuration().orElseThrow().minus(before);
-        Samples.print("| from a change in another cluster to a member beside the agents | %s |", delays.secondsWithTail());
-        Samples.print("| from a change in this cluster to an importer of another | %s |", others.ask(""));
-        Samples.print("| downloads of %s laptops | %s |", callers, laptops.ask(""));
-        Samples.print("| processor time | %.0f %% of a core |", busy.toMillis() / 10.0 / seconds);
-        Samples.print("| traffic between this cluster and all others, both directions | %.0f KB/s |", (linkBytes() - bytes) / 1e3 / seconds);
+        Samples.print("| | from another cluster to a member here | from here to another cluster | agent's processor time | traffic with other clusters |");
+        measure("no laptops", seconds, agent, others);
+        if (!callers.equals("0")) {
+            Child laptops = Side.EAST.modestJava("laptops", Laptops.class, List.of(callers));
+            measure(callers + " laptops connect", CONNECT_SECONDS, agent, others);
+            Samples.print("| their downloads | %s |", laptops.ask(""));
+            measure(callers + " laptops are connected", seconds, agent, others);
+            Samples.print("| their downloads | %s |", laptops.ask(""));
+        }
         String status = Files.readString(Path.of("/proc/" + agent.pid() + "/status"));
         Samples.print("| most resident memory | %d MiB |", number("VmHWM:\\s+(\\d+)", status) / 1024);
         jcmd(agent, "GC.run");
         Samples.print("| heap after a collection | %d MiB |", number("tenured.*used (\\d+)K", jcmd(agent, "GC.heap_info")) / 1024);
+    }
+
+    private void measure(String situation, int seconds, Process agent, Child others) throws Exception {
+        others.ask("");
+        Duration before = agent.info().totalCpuDuration().orElseThrow();
+        long bytes = linkBytes();
+        Samples delays = deploy(seconds);
+        Duration busy = agent.info().totalCpuDuration().orElseThrow().minus(before);
+        Samples.print(
+                "| %s | %s | %s | %.0f %% of a core | %.0f KB/s |",
+                situation, delays.secondsWithTail(), others.ask(""), busy.toMillis() / 10.0 / seconds, (linkBytes() - bytes) / 1e3 / seconds);
     }
 
     /** Changes this cluster's instances, and times the changes of the others. */

@@ -24,6 +24,7 @@ public final class Laptops {
         JksSslStoreDetails store = JksSslStoreDetails.forLocation("file:tls.p12").withPassword("benchmark");
         SslBundle bundle = SslBundle.of(new JksSslStoreBundle(store, store), SslBundleKey.of("benchmark"));
         AtomicInteger downloads = new AtomicInteger();
+        AtomicInteger partial = new AtomicInteger();
         AtomicInteger failures = new AtomicInteger();
         ScheduledExecutorService threads = Executors.newScheduledThreadPool(100);
         for (int i = 0; i < laptops; i++) {
@@ -32,8 +33,7 @@ public final class Laptops {
             Exporters.Requests requests = client.to(Exporters.exportAt("https://" + Side.EAST.address + ":7990"), null);
             Runnable poll = () -> {
                 try {
-                    requests.next(null);
-                    downloads.incrementAndGet();
+                    (requests.next(null).whole() ? downloads : partial).incrementAndGet();
                 } catch (IOException e) {
                     failures.incrementAndGet();
                 }
@@ -42,7 +42,7 @@ public final class Laptops {
             threads.scheduleWithFixedDelay(poll, 32_000L * i / laptops, PAUSE_MILLIS, TimeUnit.MILLISECONDS);
         }
         for (Scanner commands = new Scanner(System.in); commands.hasNextLine(); commands.nextLine()) {
-            answers.println(downloads.getAndSet(0) + ", and " + failures.getAndSet(0) + " failed");
+            answers.println(downloads.getAndSet(0) + " whole, " + partial.getAndSet(0) + " partial, " + failures.getAndSet(0) + " failed");
         }
         System.exit(0);
     }

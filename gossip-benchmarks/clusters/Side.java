@@ -71,10 +71,21 @@ enum Side {
 
     /** Starts a class of this folder. */
     Child java(String name, Class<?> main, List<String> arguments) throws IOException {
+        return run(name, javaCommand(main, arguments));
+    }
+
+    /** The same at the lowest priority, for a stand-in whose many threads would really run on other machines. */
+    Child modestJava(String name, Class<?> main, List<String> arguments) throws IOException {
+        List<String> command = javaCommand(main, arguments);
+        command.addAll(0, List.of("nice", "-n", "19"));
+        return run(name, command);
+    }
+
+    private static List<String> javaCommand(Class<?> main, List<String> arguments) {
         List<String> command = new ArrayList<>(List.of(
                 JAVA, "-Xmx512m", "-XX:+UseSerialGC", SIMPLE_COMPILER, "-cp", System.getProperty("java.class.path"), main.getName()));
         command.addAll(arguments);
-        return run(name, command);
+        return command;
     }
 
     /** Starts an instance of billing, and waits until it serves. */

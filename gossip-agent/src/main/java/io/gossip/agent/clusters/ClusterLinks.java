@@ -3,6 +3,7 @@ package io.gossip.agent.clusters;
 import io.gossip.GossipNode;
 import io.gossip.agent.internal.Offers;
 import io.micrometer.core.instrument.MeterRegistry;
+import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.bind.Binder;
@@ -14,6 +15,12 @@ import org.springframework.core.env.Environment;
 /** Creates the exporter and the importer, if the properties ask for them. */
 @Configuration(proxyBeanMethods = false)
 public final class ClusterLinks {
+
+    /**
+     * Between two looks for a change. It is short enough not to be noticed beside a link between regions, and a burst of changes
+     * still causes few answers.
+     */
+    static final Duration PAUSE = Duration.ofMillis(50);
 
     /** Whether the agent exports or imports. Fails if one of those properties is invalid. */
     public static boolean areConfigured(Environment environment) {

@@ -1,6 +1,7 @@
 package io.gossip.agent.clusters;
 
 import io.gossip.GossipNode;
+import io.gossip.agent.internal.QueuedHandshakes;
 import io.gossip.agent.internal.WebServers;
 import io.gossip.discovery.Catalog;
 import io.gossip.internal.Loopback;
@@ -8,6 +9,7 @@ import io.gossip.runtime.ConfigurationException;
 import io.gossip.serf.Member;
 import io.gossip.serf.MemberStatus;
 import io.gossip.serf.internal.Attached;
+import io.gossip.spring.boot.internal.Poller;
 import io.gossip.spring.boot.internal.export.ExportClient;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -30,7 +32,7 @@ final class ExportServer implements SmartLifecycle {
 
     private static final Logger log = LoggerFactory.getLogger(ExportServer.class);
 
-    private record Running(WebServer web, ExportServlet servlet, Ticks ticks) {}
+    private record Running(WebServer web, ExportServlet servlet, Poller updates) {}
 
     private final GossipNode node;
     private final ExportSettings settings;
@@ -58,6 +60,7 @@ final class ExportServer implements SmartLifecycle {
     @Override
     public void start() {
         TomcatServletWebServerFactory factory = new TomcatServletWebServerFactory(settings.port());
+        factory.setProtocol(QueuedHandshakes.class.getName());
         factory.setAddress(settings.address());
         factory.setSsl(ssl());
         factory.setSslBundles(bundles);
@@ -70,7 +73,8 @@ final class ExportServer implements SmartLifecycle {
         log.info("Exporting {} on HTTPS port {}", String.join(", ", settings.services()), web.getPort());
         Export export = new Export(
                 settings, hasSeeds, this::isFetching, () -> node.serf().healthScore() > 0, System::nanoTime);
-        running = new Running(web, servlet, new Ticks("gossip-export", () -> update(export, servlet)));
+        running = new Running(
+                web, servlet, new Poller("gossip-export", ClusterLinks.PAUSE, () -> update(export, servlet)));
     }
 
     /** Without a truststore, Tomcat would accept a client certificate from any public authority. */
@@ -134,7 +138,7 @@ final class ExportServer implements SmartLifecycle {
         Running now = running;
         running = null;
         if (now != null) {
-            now.ticks.close();
+            now.updates.stop();
             now.servlet.publish(null); // sends waiting importers to the next agent
             now.web.stop();
             now.web.destroy();

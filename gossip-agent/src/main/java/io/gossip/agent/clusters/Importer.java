@@ -10,6 +10,7 @@ import io.gossip.discovery.internal.ProxiedInstance;
 import io.gossip.runtime.DaemonThreadFactory;
 import io.gossip.serf.Member;
 import io.gossip.spring.boot.internal.ImportedService;
+import io.gossip.spring.boot.internal.Poller;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.TimeGauge;
@@ -49,7 +50,7 @@ final class Importer implements SmartLifecycle {
     private final Offers offers;
     private final List<Import> imports;
     private final Complaints complaints = new Complaints(LoggerFactory.getLogger(Importer.class));
-    private volatile List<Ticks> threads = List.of();
+    private volatile List<Poller> threads = List.of();
     private long offeredNanos = System.nanoTime() - BETWEEN_OFFERS.toNanos();
     private Catalog seenCatalog = Catalog.EMPTY;
     private Set<String> localServices = Set.of();
@@ -97,8 +98,8 @@ final class Importer implements SmartLifecycle {
 
     @Override
     public void start() {
-        List<Ticks> started = new ArrayList<>(List.of(new Ticks("gossip-imports", this::offer)));
-        imports.forEach(one -> started.add(new Ticks("gossip-link", one.link::ask)));
+        List<Poller> started = new ArrayList<>(List.of(new Poller("gossip-imports", ClusterLinks.PAUSE, this::offer)));
+        imports.forEach(one -> started.add(new Poller("gossip-link", ClusterLinks.PAUSE, one.link::ask)));
         threads = started;
     }
 
@@ -184,7 +185,7 @@ final class Importer implements SmartLifecycle {
     /** The instances stay until the node has left. */
     @Override
     public void stop() {
-        threads.forEach(Ticks::close);
+        threads.forEach(Poller::cancel);
         threads = List.of();
     }
 

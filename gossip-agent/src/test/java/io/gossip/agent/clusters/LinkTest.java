@@ -298,7 +298,7 @@ class LinkTest {
         passSeconds(1);
 
         for (int i = 0; i < 200; i++) {
-            nanos += Ticks.PAUSE.toNanos() / 2;
+            nanos += ClusterLinks.PAUSE.toNanos() / 2;
             assertThat(instances()).hasSize(1);
             tick();
         }
@@ -329,7 +329,7 @@ class LinkTest {
         while (!tasks.isEmpty()) {
             tasks.remove().run();
         }
-        nanos += Ticks.PAUSE.toNanos();
+        nanos += ClusterLinks.PAUSE.toNanos();
     }
 
     private List<ProxiedInstance> instances() {

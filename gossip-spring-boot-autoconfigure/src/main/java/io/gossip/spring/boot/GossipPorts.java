@@ -2,6 +2,7 @@ package io.gossip.spring.boot;
 
 import io.gossip.internal.Internal;
 import io.gossip.internal.address.Addresses;
+import io.gossip.wire.Address;
 import java.util.List;
 
 /**
@@ -12,8 +13,6 @@ import java.util.List;
  */
 @Internal
 public record GossipPorts(int first, int fallback) {
-
-    private static final int MAX_PORT = 65_535;
 
     /**
      * The ports that the properties allow. If a port is set, only that one, unless a fallback is set as well. Otherwise
@@ -26,8 +25,8 @@ public record GossipPorts(int first, int fallback) {
         Integer port = properties.bindPort();
         Integer fallback = properties.portFallback();
         int first = port != null ? port : Addresses.DEFAULT_PORT;
-        int wanted = fallback != null ? fallback : port != null ? 0 : MAX_PORT;
-        return new GossipPorts(first, Math.min(wanted, MAX_PORT - first));
+        int wanted = fallback != null ? fallback : port != null ? 0 : Address.MAX_PORT;
+        return new GossipPorts(first, Math.min(wanted, Address.MAX_PORT - first));
     }
 
     /**

@@ -6,6 +6,7 @@ import io.gossip.discovery.ServiceTags;
 import io.gossip.internal.address.Addresses;
 import io.gossip.memberlist.Cidr;
 import io.gossip.runtime.ConfigurationException;
+import io.gossip.wire.Address;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
@@ -42,7 +43,6 @@ record NodeSettings(
 
     private static final String LOOPBACK = "127.0.0.1";
     private static final String ALL_INTERFACES = "0.0.0.0";
-    private static final int MAX_PORT = 65_535;
     private static final String ZONE = "zone";
 
     /** The settings of the core, as its exceptions name them, and their properties. */
@@ -94,7 +94,8 @@ record NodeSettings(
                     properties,
                     LOOPBACK,
                     ports.first(),
-                    MAX_PORT - ports.first(), // the applications of a laptop may all have the same port from production
+                    Address.MAX_PORT
+                            - ports.first(), // the applications of a laptop may all have the same port from production
                     elsewhere ? List.of() : seeds,
                     elsewhere || properties.seeds() == null,
                     tags(properties, loadBalancerZone));

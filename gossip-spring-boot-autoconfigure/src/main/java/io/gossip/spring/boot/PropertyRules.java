@@ -3,6 +3,7 @@ package io.gossip.spring.boot;
 import io.gossip.discovery.ServiceRegistration;
 import io.gossip.discovery.ServiceTags;
 import io.gossip.runtime.ConfigurationException;
+import io.gossip.wire.Address;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -12,7 +13,6 @@ import org.jspecify.annotations.Nullable;
 /** The starter's own rules for the properties. The core checks what it is given; see {@link NodeSettings}. */
 final class PropertyRules {
 
-    private static final int MAX_PORT = 65_535;
     private static final int MAX_FALLBACK = 1000;
 
     private static final Pattern DNS_NAME =
@@ -49,7 +49,7 @@ final class PropertyRules {
         checkRouting(properties.loadbalancer());
         GossipProperties.Registration registration = properties.registration();
         checkHost(registration.host());
-        between("gossip.registration.port", registration.port(), 1, MAX_PORT);
+        between("gossip.registration.port", registration.port(), 1, Address.MAX_PORT);
         notNegative("gossip.registration.drain-delay", registration.drainDelay());
         notNegative("gossip.registration.warm-up", registration.warmUp());
         String hint =

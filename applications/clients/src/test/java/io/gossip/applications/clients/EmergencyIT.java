@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.http.HttpMethod;
 
-/** The procedure of {@code docs/emergency.md}, under steady calls through every client. They are POSTs, which nobody repeats. */
+/** The procedure of {@code docs/emergency.md}, under steady calls through every client. They are POSTs, which are not repeated. */
 class EmergencyIT {
 
     @TempDir

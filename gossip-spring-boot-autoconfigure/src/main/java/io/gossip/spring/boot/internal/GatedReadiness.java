@@ -2,6 +2,7 @@ package io.gossip.spring.boot.internal;
 
 import io.gossip.GossipNode;
 import io.gossip.internal.address.SeedLookup;
+import io.gossip.runtime.DaemonThreadFactory;
 import io.gossip.serf.MemberStatus;
 import io.gossip.transport.AddressLookup;
 import java.net.InetAddress;
@@ -50,14 +51,10 @@ public final class GatedReadiness extends ReadinessStateHealthIndicator {
                         seeds,
                         new RealNode(beans.getBean(GossipNode.class), beans.getBean(NodeKeeper.class)),
                         beans.getBeanProvider(AddressLookup.class).getIfAvailable(SeedLookup::new),
-                        GatedReadiness::inBackground,
+                        task -> new DaemonThreadFactory("gossip-readiness")
+                                .newThread(task)
+                                .start(),
                         System::nanoTime));
-    }
-
-    private static void inBackground(Runnable task) {
-        Thread thread = new Thread(task, "gossip-readiness");
-        thread.setDaemon(true);
-        thread.start();
     }
 
     @Override

@@ -13,6 +13,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonParser;
@@ -38,6 +39,8 @@ public final class ListedServices {
 
     /** The largest instance. */
     public static final int MAX_INSTANCE_BYTES = 16_000;
+
+    private static final Pattern PORT = Pattern.compile("\\d{1,5}");
 
     /** The number of tokens bounds the memory that an input of tiny values takes. */
     private static final JsonFactory JSON = JsonFactory.builder()
@@ -137,18 +140,21 @@ public final class ListedServices {
         if (entry == null || !(entry.get("host") instanceof String host && entry.get("port") instanceof String port)) {
             throw new IllegalArgumentException("it needs the fields host and port");
         }
-        require(port.strip().matches("\\d{1,5}"), "its port is not a number from 1 to 65535");
+        require(PORT.matcher(port.strip()).matches(), "its port is not a number from 1 to 65535");
         String secure = text(entry.getOrDefault("secure", "false"), "secure").strip();
-        require(secure.matches("(?i)true|false"), "its field secure is neither true nor false");
+        require(
+                secure.equalsIgnoreCase("true") || secure.equalsIgnoreCase("false"),
+                "its field secure is neither true nor false");
         Map<String, String> metadata = new HashMap<>();
         Map<String, Object> given = asMap(entry.get("metadata"));
         if (given != null) {
             given.forEach((key, value) -> metadata.put(key, text(value, "metadata")));
         }
         metadata.remove(ImportedService.STALE);
+        Object id = entry.get("id");
         return new ProxiedInstance(
                 service,
-                text(entry.getOrDefault("id", host.strip() + ":" + port.strip()), "id"),
+                id != null ? text(id, "id") : host.strip() + ":" + port.strip(),
                 host.strip(),
                 "",
                 Integer.parseInt(port.strip()),

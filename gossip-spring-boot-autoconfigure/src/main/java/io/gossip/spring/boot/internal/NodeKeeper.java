@@ -123,7 +123,7 @@ public final class NodeKeeper {
                         member.status() == MemberStatus.ALIVE && !member.name().equals(self))
                 .forEach(member -> others.add(member.address().toString()));
         Collections.shuffle(others);
-        // A node that has broken before it could join knows nobody.
+        // A node that has broken before it could join knows no member.
         return others.isEmpty() ? members : List.copyOf(others.subList(0, Math.min(MOST_ASKED, others.size())));
     }
 

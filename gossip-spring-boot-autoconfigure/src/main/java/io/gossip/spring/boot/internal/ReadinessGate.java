@@ -1,5 +1,6 @@
 package io.gossip.spring.boot.internal;
 
+import io.gossip.internal.address.Addresses;
 import io.gossip.memberlist.SeedAddress;
 import io.gossip.transport.AddressLookup;
 import java.net.InetAddress;
@@ -54,7 +55,6 @@ final class ReadinessGate {
     /** By then, DNS and its caches list an instance that is ready. */
     private static final Duration LISTED_AFTER = Duration.ofMinutes(2);
 
-    private static final int ANY_PORT = 7946;
     private static final int MOST_NAMED = 5;
 
     /** What the gate needs to know of the node. */
@@ -178,7 +178,7 @@ final class ReadinessGate {
     }
 
     private Set<InetAddress> addresses(String hostAndPort) {
-        SeedAddress seed = SeedAddress.parse(hostAndPort, ANY_PORT);
+        SeedAddress seed = SeedAddress.parse(hostAndPort, Addresses.DEFAULT_PORT);
         try {
             return lookup.find(seed.host(), seed.port()).stream()
                     .map(InetSocketAddress::getAddress)

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Real nodes, and a keeper in virtual time. The kept node is the seed, so it has nobody to ask by itself. */
+/** Real nodes, and a keeper in virtual time. The kept node is the seed, so it has no member to ask by itself. */
 class NodeKeeperIT {
 
     private final BreakableNode faults = new BreakableNode();
