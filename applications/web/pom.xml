@@ -11,7 +11,7 @@
     <artifactId>gossip-application-web</artifactId>
 
     <name>Web application</name>
-    <description>The README's application, and the recipes of docs/operations.md.</description>
+    <description>The README's application, and the recipes of docs/calls.md.</description>
 
     <dependencies>
         <dependency>

@@ -2,6 +2,7 @@ package io.gossip;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Test;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,6 +19,7 @@ class ManualLinksTest {
 
     private static final Pattern LINK = Pattern.compile("]\\((?!http)([^)#\\s]*)(?:#([^)\\s]+))?\\)");
     private static final Pattern HEADING = Pattern.compile("(?m)^#+ (.*)");
+    private static final Pattern ANCHOR = Pattern.compile("<a id=\"(.*?)\">");
 
     @ParameterizedTest
     @MethodSource("pages")
@@ -34,21 +36,34 @@ class ManualLinksTest {
         assertThat(broken).isEmpty();
     }
 
+    @Test
+    void everyFormerAddressStillLeadsSomewhere() throws IOException {
+        for (String line : Files.readAllLines(Path.of("src/test/resources/former-addresses.txt"))) {
+            if (!line.startsWith("#")) {
+                List<String> words = List.of(line.split(" "));
+                assertThat(anchorsOf(Path.of("../docs", words.get(0))))
+                        .as(words.get(0))
+                        .containsAll(words.subList(1, words.size()));
+            }
+        }
+    }
+
     static List<Path> pages() throws IOException {
         try (Stream<Path> docs = Files.walk(Path.of("../docs"))) {
-            return Stream.concat(Stream.of(Path.of("../README.md"), Path.of("../CONTRIBUTING.md")), docs)
+            return Stream.concat(Stream.of(Path.of("../README.md"), Path.of("../CONTRIBUTING.md"), Path.of("../SECURITY.md")), docs)
                     .filter(file -> file.toString().endsWith(".md"))
                     .toList();
         }
     }
 
-    /** As GitHub derives them from the headings. */
+    /** Those that are written out, and those that GitHub derives from the headings. */
     private static List<String> anchorsOf(Path page) throws IOException {
-        return HEADING.matcher(textOf(page))
+        String text = textOf(page);
+        Stream<String> derived = HEADING.matcher(text)
                 .results()
                 .map(heading -> heading.group(1).toLowerCase(Locale.ROOT))
-                .map(heading -> heading.replaceAll("(?U)[^\\w\\- ]", "").replace(' ', '-'))
-                .toList();
+                .map(heading -> heading.replaceAll("(?U)[^\\w\\- ]", "").replace(' ', '-'));
+        return Stream.concat(derived, ANCHOR.matcher(text).results().map(anchor -> anchor.group(1))).toList();
     }
 
     private static String textOf(Path page) throws IOException {

@@ -95,9 +95,10 @@ class PromisesTest {
 
     /** Without the measurements and the protocols, which report what was observed and what Go does. */
     private static List<Path> manual() throws IOException {
-        try (Stream<Path> docs = Files.list(ROOT.resolve("docs"))) {
+        try (Stream<Path> docs = Files.walk(ROOT.resolve("docs"))) {
             return Stream.concat(Stream.of(ROOT.resolve("README.md"), ROOT.resolve("SECURITY.md")), docs)
                     .filter(file -> file.toString().endsWith(".md") && !file.endsWith("benchmarks.md"))
+                    .filter(file -> !file.getParent().endsWith("protocol"))
                     .toList();
         }
     }

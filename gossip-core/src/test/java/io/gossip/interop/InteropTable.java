@@ -19,7 +19,7 @@ final class InteropTable {
 
             Gossip's Java nodes can share a cluster with *Go nodes*: programs that use HashiCorp's Go libraries memberlist or Serf. One such program is
             HashiCorp's `serf` agent, which is what "agent" means on this page. Everything below works in both directions, except where a note says otherwise.
-            Debian's `serf` package does not support labels, so it cannot join a cluster that has one. The manual explains the other [terms](configuration.md#terms).
+            Debian's `serf` package does not support labels, so it cannot join a cluster that has one. The manual explains the other [terms](reference/terms.md).
 
             Tests with real nodes generate this page, and fail if their results differ from it. `InteropMatrixIT` generates the first two tables, and
             `SerfMatrixIT` generates the last one. [CONTRIBUTING.md](../CONTRIBUTING.md#build-and-test) has the command that updates the page.

@@ -35,7 +35,7 @@ final class SerfTable {
 
             Three Java nodes and three agents form an encrypted cluster. They exchange events and queries, change the keys and estimate round-trip times,
             all at once. Meanwhile no member fails, and none receives anything that it cannot read. The last four rows are tested in separate clusters. They concern
-            [snapshot files](operations.md#restarts-without-seeds), and the vote that decides between [two nodes with one name](operations.md#two-instances-with-one-name).
+            [snapshot files](cluster.md#restarts-without-seeds), and the vote that decides between [two nodes with one name](troubleshooting.md#two-instances-with-one-name).
 
             """;
 

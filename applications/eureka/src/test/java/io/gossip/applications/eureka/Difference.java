@@ -8,8 +8,8 @@ import java.util.Set;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * The deliberate differences between the agents and a Eureka server: the rows of the table in docs/agent.md. Each has an example, which shows
- * that the difference exists. {@link RandomClient} leaves out these situations, and no others.
+ * The deliberate differences between the agents and a Eureka server: the rows of the table in docs/reference/registries.md. Each has an example,
+ * which shows that the difference exists. {@link RandomClient} leaves out these situations, and no others.
  */
 enum Difference {
     OWN_STATUS("a registration changes the status between `UP` and `OUT_OF_SERVICE`", "UP", "OUT_OF_SERVICE") {

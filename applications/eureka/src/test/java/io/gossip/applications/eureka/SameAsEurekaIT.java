@@ -170,7 +170,7 @@ class SameAsEurekaIT {
 
     @Test
     void theManualListsTheSameDifferences() throws IOException {
-        List<String> situations = Files.readAllLines(Path.of("../../docs/agent.md")).stream()
+        List<String> situations = Files.readAllLines(Path.of("../../docs/reference/registries.md")).stream()
                 .dropWhile(line -> !line.equals("### Differences from Eureka"))
                 .dropWhile(line -> !line.startsWith("| ---"))
                 .skip(1)

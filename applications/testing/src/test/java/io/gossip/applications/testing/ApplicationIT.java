@@ -53,7 +53,7 @@ class ApplicationIT {
         }
     }
 
-    /** The example in docs/configuration.md. */
+    /** The example in docs/testing.md. */
     @Nested
     @SpringBootTest(webEnvironment = WebEnvironment.RANDOM_PORT)
     class TestWithVirtualMembers {
