@@ -16,7 +16,16 @@ import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.Environment;
 import org.springframework.core.env.MapPropertySource;
 
-/** Adds the defaults of the agent below the user's properties. They depend on what the agent is used for. */
+/**
+ * Adds the defaults of the agent below the user's properties. They depend on what the agent is used for.
+ *
+ * <p>A sidecar offers the scheme, host and port of its check, unless {@code gossip.registration.*} names others. If the
+ * check's host is this machine, callers get the address of the node instead. A sidecar or a writer of a file has no web
+ * server unless {@code server.port} is set.
+ *
+ * <p>An agent with imports has no health indicator {@code ssl}. Spring Boot's gauge {@code ssl.chain.expiry} still
+ * shows when its certificates expire.
+ */
 final class AgentDefaults implements ApplicationListener<ApplicationEnvironmentPreparedEvent>, Ordered {
 
     static final String WEB_TYPE = "spring.main.web-application-type";

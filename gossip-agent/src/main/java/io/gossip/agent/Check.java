@@ -22,6 +22,8 @@ import java.util.regex.Pattern;
 /**
  * Asks a process whether it can take calls: with a GET, or by connecting.
  *
+ * <p>An HTTPS check uses the truststore of the JVM. No check uses a proxy or follows a redirect.
+ *
  * @param uri what to ask
  * @param host a name or an IP address, without brackets
  * @param port that of the URI, or the default of its scheme

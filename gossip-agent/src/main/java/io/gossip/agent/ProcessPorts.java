@@ -21,6 +21,10 @@ import org.springframework.util.NumberUtils;
 /**
  * Keeps a sidecar off the ports of its process, which are the one that it checks and the one that it offers. There it
  * would keep the process from starting, and answer the check in its place.
+ *
+ * <p>The sidecar ignores a port of the process that it has inherited, and logs a warning. If another setting, such as
+ * an option on the command line, gives it a port of the process, it does not start. It cannot recognise an inherited
+ * {@code SERVER_PORT} that it neither checks nor offers, and so starts its own web server there.
  */
 final class ProcessPorts {
 

@@ -39,6 +39,9 @@ import org.yaml.snakeyaml.error.MarkedYAMLException;
 /**
  * Reads a file of settings with Spring Boot's loader, and names the file if that fails. The parsers' own messages do
  * not, and they quote lines, which may hold a key. {@code spring.factories} puts these loaders before Spring Boot's.
+ *
+ * <p>As in any Spring Boot application, a file of properties is read as ISO 8859-1 by default. Settings with other
+ * characters belong in YAML.
  */
 abstract class SettingsFile implements PropertySourceLoader {
 

@@ -26,6 +26,28 @@ import org.jspecify.annotations.Nullable;
 /**
  * Decides what other clusters see of this one. An importer replaces its list with a whole export, so the export is
  * partial while instances may be missing from this agent's view. Not thread-safe.
+ *
+ * <p>The export is partial in these cases:
+ *
+ * <ul>
+ *   <li>The agent has started, and knows no instance of an exported service yet. It may have met just the other agent
+ *       so far. This lasts for at most {@link #CUT_OFF_FOR}.
+ *   <li>The agent has just joined its cluster or found that first instance, and waits for the other services. This
+ *       lasts for at most {@link #WARM_UP}.
+ *   <li>Most members have stopped answering at the same time, or the agent suspects members while it doubts its own
+ *       probes. This lasts for at most {@link #CUT_OFF_FOR}.
+ *   <li>The agent reaches no other member, unless all of them have left in an orderly way. A sidecar that is alone
+ *       knows its own instance, so its export is whole after {@link #CUT_OFF_FOR}, or after {@link #WARM_UP} if it has
+ *       no seeds.
+ * </ul>
+ *
+ * <p>An agent that is cut off from just a few members cannot tell that from a crash of those members, so it exports the
+ * remaining instances as a whole list. Imported instances are never exported again.
+ *
+ * <p>A gateway takes the place of instances that the other cluster cannot reach. The pods of two Kubernetes clusters
+ * may even have the same addresses, and a call would then reach a local pod. The gateway must recognise the service by
+ * its port or host name, because callers do not change the path of a request. If the service offers gRPC, callers send
+ * their gRPC calls to the same port of the gateway.
  */
 final class Export {
 

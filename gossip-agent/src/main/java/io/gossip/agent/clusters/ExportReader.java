@@ -14,6 +14,9 @@ import java.util.function.BiConsumer;
 /**
  * Turns the answer of another cluster, which may contain anything, into instances under the names that they have here. Not
  * thread-safe.
+ *
+ * <p>An answer that exceeds the {@link Room} of the import or a limit of {@link ListedServices} is ignored as a whole,
+ * so the last list becomes stale. An instance that is too large or malformed is left out.
  */
 final class ExportReader {
 

@@ -27,7 +27,14 @@ import org.springframework.boot.web.server.Ssl;
 import org.springframework.boot.web.server.WebServer;
 import org.springframework.context.SmartLifecycle;
 
-/** Serves the export while the node runs. It has a web server of its own, so that other clusters reach nothing else. */
+/**
+ * Serves the export while the node runs. It has a web server of its own, so that other clusters reach nothing else.
+ *
+ * <p>Without a password, an importer needs a client certificate. Any certificate from an authority in the bundle's
+ * truststore will do, so that authority should sign nothing else. If the certificate has an extended key usage, that
+ * must include {@code clientAuth}. The handshake for {@link ExportServlet#HEALTH} then needs a certificate too, so a
+ * load balancer without one has to check the TCP port instead.
+ */
 final class ExportServer implements SmartLifecycle {
 
     private static final Logger log = LoggerFactory.getLogger(ExportServer.class);

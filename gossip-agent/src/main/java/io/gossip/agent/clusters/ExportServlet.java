@@ -30,6 +30,21 @@ import tools.jackson.databind.json.JsonMapper;
  * waits for the next one, and otherwise gets the status 304, which tells the importer that its list is still right.
  *
  * <p>A partial export has the status 503 and another field than a whole one, so no importer can take it for the whole list.
+ *
+ * <p>A whole export looks as follows. A partial one has the field {@code live} in place of {@code services}, and is
+ * sent without a wait. Importers ignore fields that they do not know.
+ *
+ * <pre>
+ * {"services": {"billing": [
+ *   {"id": "web3", "host": "10.0.0.7", "port": 8080, "secure": false, "metadata": {"zone": "a"}}]}}
+ * </pre>
+ *
+ * <p>Each answer with the status 200 is the whole list, so an importer can change its exporter at any time, and a lost
+ * answer does no harm. The {@code ETag} is the MD5 of the document, which an importer computes itself if a proxy
+ * removes the header. A proxy that balances single requests makes an importer alternate between the lists of the
+ * exporters.
+ *
+ * <p>A request occupies a thread while it waits, so Tomcat's 200 threads limit the number of importers.
  */
 final class ExportServlet extends HttpServlet {
 

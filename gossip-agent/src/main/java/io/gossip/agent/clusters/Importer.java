@@ -35,6 +35,10 @@ import org.springframework.util.function.SingletonSupplier;
 /**
  * Offers the services of other clusters to the members of this one. Each request has a thread of its own, so a cluster that does
  * not answer delays neither the start nor another import.
+ *
+ * <p>An import does not affect the agent's health. The agent leaves out an imported service, and logs a warning, if a
+ * service of this cluster has the same name, or if names are verified and the agent's certificate lacks the name. The
+ * agent needs a restart after a name has been added to its certificate.
  */
 final class Importer implements SmartLifecycle {
 

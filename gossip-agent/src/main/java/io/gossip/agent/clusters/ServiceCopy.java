@@ -23,6 +23,11 @@ import java.util.stream.Stream;
  *
  * <p>A partial export is no link, since it cannot tell what is gone. Its instances are <em>sightings</em>, which add to the
  * newest list, and age by themselves until a newer list replaces them.
+ *
+ * <p>Instances become stale when no agent has heard of them for {@link Link#STALE_AFTER}. They are withdrawn after
+ * {@link #KEPT_FOR}, because other programs may have their addresses by then. Agents compare the ages of their lists by
+ * the time of day. If a clock is wrong, an older list can win, or a list is marked as stale or withdrawn at the wrong
+ * time.
  */
 final class ServiceCopy {
 

@@ -28,6 +28,9 @@ import org.springframework.http.HttpStatus;
  * their copy for as long as the holder is alive and lists it, and for two leases after that, in which the client
  * turns to one of them. A copy keeps no other copy alive. Leases that have ended are listed for a while, so that they
  * replace all copies.
+ *
+ * <p>If two agents change one registration before they hear of each other's change, the later change by the time of day
+ * wins. If a clock is wrong, the earlier change can win.
  */
 final class Leases {
 

@@ -37,6 +37,11 @@ import tools.jackson.databind.node.ObjectNode;
  *
  * <p>An operator may set or end an override on either side. The agent passes its own on, and takes over each change that it notices on
  * the servers. It does not take over their state, which would undo a change that has not reached them.
+ *
+ * <p>An agent learns of an override on the servers within about 30 s. It does not learn of other changes that an
+ * operator makes there to a client that has moved. So requests that change metadata or deregister an instance belong at
+ * an agent, which handles them for the instances of both sides. While no server answers, the agent uses their last
+ * list.
  */
 final class OldServers implements AutoCloseable {
 

@@ -17,7 +17,12 @@ import java.util.concurrent.CompletableFuture;
 import org.slf4j.LoggerFactory;
 import org.springframework.stereotype.Component;
 
-/** The one list of instances that this agent offers for others, which several of its jobs contribute to. Thread-safe. */
+/**
+ * The one list of instances that this agent offers for others, which several of its jobs contribute to. Thread-safe.
+ *
+ * <p>Callers do not associate these instances with the agent's node, so a failed call to one of them casts no doubt on
+ * the agent.
+ */
 @Component
 public final class Offers {
 
