@@ -15,6 +15,11 @@ import org.springframework.core.env.Environment;
  * The switches that decide which beans exist. Spring's processing ahead of time evaluates their conditions once, in the
  * build. A switch that is turned off later is honoured by the beans themselves. One that is turned on later has no
  * beans, so the generated code warns.
+ *
+ * <p>If {@code gossip.enabled} is turned off after the build, the application joins no cluster and needs no secret, but
+ * its beans and endpoints remain. {@code spring.cloud.service-registry.enabled} and
+ * {@code spring.cloud.service-registry.auto-registration.enabled} can also turn the registration off at run time.
+ * Spring Cloud's other switches and the properties under {@code management} keep their values from the build.
  */
 final class BuildTimeSwitches {
 

@@ -63,6 +63,14 @@ import org.springframework.core.metrics.StartupStep;
  * If the JVM exits or takes a checkpoint on refresh, {@link NodeConnection} connects the node later.
  * The node offers a service only once the application accepts traffic (package {@code registry}), and leaves before the
  * web server stops ({@link GossipNodeLifecycle}).
+ *
+ * <p>A {@link GossipNode} bean of the application replaces the node that this class builds. Pass the bean
+ * {@link GossipEventPublisher} to the builder's {@code onEvent}, and the bean {@link MemberlistMetrics} to its
+ * {@code metrics}. Declare the node with {@code @Bean(destroyMethod = "shutdown")}. Otherwise Spring calls
+ * {@code close()}, which waits for the leave a second time. The application's node joins its seeds even with
+ * {@code gossip.remote.urls}, and runs until the end of the start even if the emergency file stops it.
+ *
+ * <p>Spring's {@link ApplicationStartup} records the start of the starter's node as the step {@code gossip.node.start}.
  */
 @AutoConfiguration
 @ConditionalOnClass(Gossip.class)

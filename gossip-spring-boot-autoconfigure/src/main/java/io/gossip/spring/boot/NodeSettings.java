@@ -24,6 +24,10 @@ import org.jspecify.annotations.Nullable;
  * <p>By default a node listens on loopback only, which is safe. If a seed is on another machine, it listens on all
  * interfaces, or the seed could not answer. Without seeds it joins the other nodes on its machine.
  *
+ * <p>With {@code gossip.remote.urls}, the node listens on loopback, and ignores seeds on other machines, keys,
+ * certificates and the advertised address. So an application on a laptop can keep the settings that it has in
+ * production. The node still takes whatever answers on loopback for a neighbour, even a forwarded port of a member.
+ *
  * @param properties the user's settings
  * @param bindHost address to listen on
  * @param bindPort first port to try

@@ -110,7 +110,7 @@ class BuildTimeSwitchesTest {
                 .anyMatch(instance -> instance.metadata().containsKey(SelfReport.FAILING));
     }
 
-    /** A new switch must also be honoured at run time, and named in docs/operations.md. */
+    /** A new switch must also be honoured at run time, and named in docs/deployment.md. */
     @Test
     @Tag("slow")
     void knowsEverySwitchThatAConditionReads() {

@@ -34,7 +34,12 @@ import org.springframework.context.annotation.ImportRuntimeHints;
 import org.springframework.context.annotation.Lazy;
 import org.springframework.core.env.Environment;
 
-/** The actuator endpoints {@code gossip}, {@code gossippage} and {@code gossiptargets}, and a function that hides the encryption key in all endpoints. */
+/**
+ * The actuator endpoints {@code gossip}, {@code gossippage} and {@code gossiptargets}, and a function that hides the
+ * encryption key in all endpoints.
+ *
+ * <p>A heap dump still contains the key.
+ */
 @AutoConfiguration(after = GossipAutoConfiguration.class)
 @ConditionalOnClass({Endpoint.class, ConditionalOnAvailableEndpoint.class})
 @ConditionalOnBean(GossipNode.class)

@@ -45,6 +45,12 @@ import org.springframework.core.convert.ConversionException;
  *
  * <p>Available only with {@code management.endpoint.gossip.access=unrestricted}. The actuator accepts no body but JSON, which a page of
  * another website cannot make a browser send.
+ *
+ * <p>{@code management.endpoints.access.default=unrestricted} does not enable the operations, because applications that
+ * expose all endpoints rely on the endpoint {@code gossip} changing nothing.
+ *
+ * <p>{@code leave}, {@code status} and {@code weight} change the instance that gets the request. Behind a load
+ * balancer, the request should name the instance in the field {@code node}, so that any other instance refuses it.
  */
 @EndpointWebExtension(endpoint = GossipEndpoint.class)
 final class GossipOperations {

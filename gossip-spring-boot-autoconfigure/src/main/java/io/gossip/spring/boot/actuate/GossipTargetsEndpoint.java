@@ -23,6 +23,9 @@ import org.springframework.util.StringUtils;
 /**
  * The actuator endpoint {@code gossiptargets}: the instances of the cluster in the format of Prometheus' {@code http_sd}.
  * Metadata comes from other nodes, and Prometheus discards the whole answer if one name in it is invalid.
+ *
+ * <p>Imported instances are listed only if the request names their service, because the other cluster has a Prometheus
+ * of its own.
  */
 @WebEndpoint(id = "gossiptargets", defaultAccess = Access.READ_ONLY)
 final class GossipTargetsEndpoint {

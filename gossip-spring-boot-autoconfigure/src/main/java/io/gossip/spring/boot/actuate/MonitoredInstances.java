@@ -24,6 +24,11 @@ import java.util.stream.Stream;
  * were not shut down. An alert about a target that is down ends when the target is no longer listed.
  *
  * <p>An unready member does not announce its service, so this class remembers what it offered last.
+ *
+ * <p>An instance that is unready or out of service stays listed for as long as its node is a member, or for
+ * {@link #KEPT_FOR} if that node still offers other services. A failed instance stays for {@link #KEPT_FOR}, or until
+ * another instance has its address or id. A Eureka client of an agent stays whatever its status is, for as long as the
+ * agent lists its lease. An instance that this node has never seen in service is not remembered.
  */
 final class MonitoredInstances {
 

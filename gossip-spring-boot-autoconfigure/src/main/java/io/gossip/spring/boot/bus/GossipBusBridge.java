@@ -22,6 +22,18 @@ import org.springframework.context.event.EventListener;
  *
  * <p>These events can change the environment of every application, so they are neither sent nor accepted where a stranger could send them
  * too. Acknowledgements are not sent, because each receiver of an event would send one to all others.
+ *
+ * <p>If an operator's event cannot be sent, the request fails, although this instance has applied the change. Reporting
+ * success would hide instances with an old configuration, and a warning at the start would disturb applications that do
+ * not use the bus. A receiver reads only the types of events that are registered with the bus. Applications with
+ * different values of {@code spring.cloud.bus.destination} share no events.
+ *
+ * <p>With a snapshot file, a restarted application gets the events that it has missed, except a request to shut down.
+ * Values that {@code busenv} had set before it stopped are lost. Without the file, it ignores events that are dated
+ * more than {@link #CLOCKS_DIFFER} before its start. Both rules compare the clocks of two machines.
+ *
+ * <p>On Spring Cloud 2025.1, the instance that an operator calls applies the values of {@code busenv} to itself, even
+ * if they are addressed to another service.
  */
 final class GossipBusBridge implements BusBridge, DisposableBean {
 

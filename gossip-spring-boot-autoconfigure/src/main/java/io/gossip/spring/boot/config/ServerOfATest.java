@@ -24,6 +24,9 @@ import org.springframework.core.env.ConfigurableEnvironment;
 /**
  * The config server of a test that joins no cluster: the one at {@code spring.cloud.config.uri}, and that one is
  * optional. The application's {@code fail-fast} is meant for the server in the cluster, which the test cannot have.
+ *
+ * <p>To use the cluster's config server, a test sets the seeds in {@code @SpringBootTest(properties = ...)}.
+ * {@code @DynamicPropertySource} sets them too late.
  */
 final class ServerOfATest {
 

@@ -39,6 +39,9 @@ import org.springframework.cloud.client.ServiceInstance;
  *
  * <p>A catalog and its lists stay the same objects until they change, so identity tells whether a conversion is current.
  * Two threads that find it outdated both convert; the results are equal.
+ *
+ * <p>The catalog and the spare lists are combined here, so that every client gets them in the same way, and the catalog
+ * stays the node's own view.
  */
 @Internal
 public final class CatalogView {

@@ -22,6 +22,9 @@ import org.springframework.core.Ordered;
  * Another registry beside the gossip cluster, such as Eureka or Consul. Its answers are cached
  * ({@link BackgroundAnswer}), because Consul's client makes an HTTP call for each lookup. In Spring tests they are
  * not, because the next test may give a mock another answer.
+ *
+ * <p>The registry's client needs a read timeout, because most blocking HTTP clients ignore the interrupt that ends a
+ * query. Each query that still hangs keeps one of at most {@link #MOST_THREADS} threads.
  */
 final class OtherRegistry {
 

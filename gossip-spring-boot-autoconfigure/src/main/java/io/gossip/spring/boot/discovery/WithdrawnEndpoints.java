@@ -26,6 +26,9 @@ import org.jspecify.annotations.Nullable;
  * <p>The endpoints of members that have left expire after {@link #LEFT_HOLDS_FOR}, because an instance may return at
  * the same address without gossip, in another registry. Those of failed members stay until the cluster removes the
  * member.
+ *
+ * <p>If an application drops the starter and stays in another registry, callers avoid its address for minutes, or for
+ * up to a day if it had crashed. A deployment with {@code gossip.registration.enabled=false} in between prevents that.
  */
 final class WithdrawnEndpoints {
 

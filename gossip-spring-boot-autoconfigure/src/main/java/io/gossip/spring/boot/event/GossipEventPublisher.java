@@ -31,6 +31,9 @@ import org.springframework.context.SmartLifecycle;
  * own: a slow listener delays other listeners, but neither the node's probes nor its futures, and a listener may wait
  * for the node. Once 1,024 events wait, further events of a member are merged into one, as described in
  * {@link MemberEventSums}.
+ *
+ * <p>A member usually joins before it offers its service. So a {@link GossipMemberJoinedEvent} comes first, and a
+ * {@link GossipMemberChangedEvent} follows when the service is offered.
  */
 @Internal
 public final class GossipEventPublisher implements Consumer<SerfEvent>, SmartLifecycle, DisposableBean {

@@ -11,7 +11,12 @@ import io.grpc.Status;
 import java.util.function.Consumer;
 import org.springframework.cloud.client.ServiceInstance;
 
-/** Records one attempt of a call. gRPC may discard a pick, so the attempt counts when its stream begins. */
+/**
+ * Records one attempt of a call. gRPC may discard a pick, so the attempt counts when its stream begins.
+ *
+ * <p>A stream counts as a running call until its first answer. An instance that has most of the unanswered streams can
+ * therefore pass for slow for a short time.
+ */
 final class CallRecorder extends ClientStreamTracer.Factory {
 
     private final BalancedService service;

@@ -12,6 +12,10 @@ import org.springframework.util.ClassUtils;
 /**
  * Gives the {@link RoutingPolicy} to each channel of Spring gRPC that has one of our targets, and would use {@code round_robin}. A channel
  * builder tells neither, so this class reads Spring's properties.
+ *
+ * <p>A service config from the resolver could select the policy too, but would replace the application's own service
+ * config, with its retries and deadlines. A channel keeps another policy if its properties, its service config or a
+ * customizer of the application names one.
  */
 final class ChannelCustomizer<T extends ManagedChannelBuilder<T>> implements GrpcChannelBuilderCustomizer<T>, Ordered {
 

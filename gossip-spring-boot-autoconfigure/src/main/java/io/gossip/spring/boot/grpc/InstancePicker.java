@@ -29,6 +29,9 @@ import org.springframework.cloud.client.ServiceInstance;
  * Asks the {@link Chooser} for each call to a service or to its fallback, with the states that the connections had at one moment. A key
  * waits while its owner is being connected, or the first calls would all go to the instance that answers first. Other calls take the
  * connections that are ready, as with {@code round_robin}.
+ *
+ * <p>A server that passes on the metadata of an incoming call should leave out {@code grpc-previous-rpc-attempts}, or
+ * its first attempt counts as a retry and skips the owner.
  */
 final class InstancePicker extends SubchannelPicker {
 

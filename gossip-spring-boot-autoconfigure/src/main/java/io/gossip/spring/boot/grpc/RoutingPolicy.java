@@ -29,6 +29,10 @@ import org.springframework.cloud.client.ServiceInstance;
  * fallback while the service has no usable one. Whenever one of them changes, it gives the channel a new {@link InstancePicker}.
  *
  * <p>Runs in the channel's synchronization context.
+ *
+ * <p>The choice is made in a policy, because gRPC tells a name resolver nothing about its connections. The state of a
+ * connection includes its certificate, and gRPC's own health check if the channel uses it. So an instance that fails
+ * one of these checks counts as refusing, also for a failover.
  */
 final class RoutingPolicy extends LoadBalancer {
 

@@ -24,6 +24,9 @@ import org.slf4j.LoggerFactory;
  *
  * <p>Nothing here depends on the node. The file is polled and compared by content, because Kubernetes replaces it through links,
  * and a copy may keep the old time. A file that cannot be read, for instance because it is half written, changes nothing.
+ *
+ * <p>A service with an empty list still comes from the registries. Callers still repeat refused calls and avoid sick
+ * instances. Only {@code DiscoveryClient} and the clients on top of it use the lists.
  */
 public final class EmergencyFile {
 

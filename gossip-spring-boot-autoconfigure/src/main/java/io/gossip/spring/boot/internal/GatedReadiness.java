@@ -21,6 +21,9 @@ import org.springframework.boot.health.contributor.Status;
  *
  * <p>That indicator is in the readiness group without any setting, and in no group for liveness. The application's
  * {@code ReadinessState} stays its own, so its start and its registration do not wait.
+ *
+ * <p>An application that lists the members of the readiness group itself must keep {@code readinessState} among them.
+ * The detail {@code gossip} of this indicator says why the instance waits.
  */
 public final class GatedReadiness extends ReadinessStateHealthIndicator {
 

@@ -21,6 +21,9 @@ import org.slf4j.LoggerFactory;
  * moment. If it keeps breaking, or cannot connect, the pauses grow, so that the cluster does not see it come and go all the time.
  *
  * <p>A node that has left is not touched. One thread at a time may call this class.
+ *
+ * <p>While the node is replaced, listeners see all members go and come back. Callers keep the list of each service
+ * until the cluster offers that service again, but at most for {@link #KEEPS_LISTS_FOR}.
  */
 public final class NodeKeeper {
 

@@ -35,6 +35,11 @@ import org.slf4j.LoggerFactory;
  * only while a seed has an address, which shows that DNS works.
  *
  * <p>The probes drive it, so it has no lifecycle, and decides when the application is otherwise ready.
+ *
+ * <p>Each instance behind the name must run a node that announces the listed address. An instance with a wrong seed
+ * still becomes ready if the running members find it. An instance whose node is stopped by the emergency file does not
+ * wait. DNS caches that the name has no address, usually for 30 s, so a wrong instance gets through if it starts that
+ * soon after the first instances.
  */
 final class ReadinessGate {
 

@@ -11,8 +11,20 @@ import org.springframework.cloud.loadbalancer.core.RoundRobinLoadBalancer;
 import org.springframework.cloud.loadbalancer.core.ServiceInstanceListSupplier;
 
 /**
- * All that relies on parts of Spring Cloud that are not public, for lack of another way. The design page says what
- * stops working if one of them changes.
+ * All that relies on parts of Spring Cloud that are not public, for lack of another way. The default load balancer
+ * with the default suppliers needs just the last of these three parts:
+ *
+ * <ul>
+ *   <li>If the application declares its own {@code RoundRobinLoadBalancer} or {@code RandomLoadBalancer}, the starter
+ *       needs that load balancer's suppliers and position, which have no getters. If Spring Cloud changes these fields,
+ *       the load balancer is left as it is, with a warning.
+ *   <li>If another chain of suppliers narrows the list to a zone or a sticky session, the starter must reach the list
+ *       before it is narrowed, and replaces the field {@code delegate} for that. If Spring Cloud changes that field,
+ *       calls stay with the preferred instances, with a warning.
+ *   <li>An instance withholds its scheme while {@link LoadBalancerUriTools} is in the call stack, because that class
+ *       would turn {@code ws://} into {@code http://}. If Spring Cloud builds its URLs elsewhere, WebSockets through a
+ *       gateway fail, and so do our tests.
+ * </ul>
  */
 public final class SpringCloudWorkarounds {
 

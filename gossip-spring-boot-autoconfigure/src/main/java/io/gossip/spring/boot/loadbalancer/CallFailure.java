@@ -8,7 +8,12 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Classifies a failed call. HTTP clients wrap the cause in different ways. */
+/**
+ * Classifies a failed call. HTTP clients wrap the cause in different ways.
+ *
+ * <p>The error "No route to host" counts as a refusal for calls. It does not count for the node's probes, because its
+ * cause may be this machine's own network.
+ */
 @Internal
 public enum CallFailure {
     /**

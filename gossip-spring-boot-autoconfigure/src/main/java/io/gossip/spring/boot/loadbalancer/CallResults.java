@@ -27,6 +27,12 @@ import org.springframework.web.servlet.function.ServerResponse;
 /**
  * Learns from every balanced call to one service, by any client. Any response shows that the instance is alive, even an
  * error. After any connection failure, the node probes the member at once.
+ *
+ * <p>A call that breaks off while its body is read, or that its caller cancels, is reported by the filters that repeat
+ * calls. So it counts only if {@code gossip.loadbalancer.retry-refused} is on, and not in the routes of a WebMVC
+ * gateway that call {@code lb()} in Java. Feign's default client hides a body that ends early. A cancelled call counts
+ * as a failure if it has taken unusually long, whatever answer a circuit breaker uses instead, but not if a gateway has
+ * already begun to send the answer.
  */
 final class CallResults implements LoadBalancerLifecycle<Object, Object, ServiceInstance> {
 

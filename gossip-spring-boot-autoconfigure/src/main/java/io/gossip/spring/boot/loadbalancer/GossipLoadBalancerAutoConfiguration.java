@@ -28,6 +28,8 @@ import org.springframework.core.env.Environment;
 /**
  * Provides Spring Cloud LoadBalancer with instances and the zone of this node. Works without the discovery clients,
  * because the application may have disabled one or both.
+ *
+ * <p>If both are set, the load balancer uses {@code spring.cloud.loadbalancer.zone} instead of {@code gossip.zone}.
  */
 @AutoConfiguration(after = GossipAutoConfiguration.class, before = LoadBalancerAutoConfiguration.class)
 @ConditionalOnClass(LoadBalancerClientFactory.class)

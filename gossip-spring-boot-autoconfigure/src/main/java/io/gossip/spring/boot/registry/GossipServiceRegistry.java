@@ -38,6 +38,9 @@ import org.springframework.web.bind.annotation.ResponseStatus;
  *
  * <p>The registry changes only the tags of its services. Other tags, for instance those set through
  * {@link Serf#setTags}, are kept. If that call removes the tags of a service, the registry adds them again.
+ *
+ * <p>If the tags are full even without the metadata, the instance leaves out its reports of health, errors and warm-up,
+ * and logs a warning.
  */
 public final class GossipServiceRegistry implements ServiceRegistry<GossipRegistration> {
 

@@ -35,6 +35,10 @@ import org.springframework.core.env.Environment;
  * <p>Spring Cloud injects the three beans by their interfaces and expects one of each. Ours are fallbacks, so that an
  * application can also register with another registry such as Eureka or Consul. The endpoint {@code serviceregistry}
  * then shows the status in the other registry.
+ *
+ * <p>With two registries, the endpoint {@code serviceregistry} also changes the status in just the other one. An
+ * instance with {@code gossip.registration.initial-status=OUT_OF_SERVICE} then stays out of service in the cluster
+ * until the operation {@code status} of the endpoint {@code gossip} changes that.
  */
 @AutoConfiguration(
         after = {GossipAutoConfiguration.class, AutoServiceRegistrationAutoConfiguration.class},

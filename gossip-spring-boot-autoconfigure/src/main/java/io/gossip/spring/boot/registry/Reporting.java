@@ -23,6 +23,9 @@ import org.springframework.util.ClassUtils;
 /**
  * Runs the {@link Reporter} of one registered application, as its properties say. Threads exist only while they have
  * something to do.
+ *
+ * <p>The health group {@code readiness} is checked only if the application sets its {@code include} or {@code exclude}.
+ * Otherwise the group has just the readiness state, which withdraws the service anyway.
  */
 final class Reporting implements Scheduler {
 

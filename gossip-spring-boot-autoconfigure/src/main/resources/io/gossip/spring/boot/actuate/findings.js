@@ -1,4 +1,4 @@
-/* What is wrong in the cluster, the probable cause, and what to do: the tables of "Troubleshooting" in docs/operations.md. */
+/* What is wrong in the cluster, the probable cause, and what to do: the tables in docs/troubleshooting.md. */
 
 const SECOND = 1_000, MINUTE = 60_000;
 export const HOUR = 3_600_000;

@@ -20,6 +20,9 @@ import java.util.concurrent.TimeUnit;
  *
  * <p>Tests have threads of their own, because looking up a host name has no timeout, and because those who wait for a
  * test may occupy all threads of a shared pool.
+ *
+ * <p>A test does not use the proxy of the HTTP client. If a firewall refuses direct connections to some instances,
+ * their calls go to the others, unless {@code gossip.loadbalancer.retry-refused} is false.
  */
 public final class ConnectionTests {
 

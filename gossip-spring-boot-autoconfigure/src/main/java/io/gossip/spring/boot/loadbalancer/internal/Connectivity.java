@@ -18,6 +18,10 @@ import org.springframework.cloud.client.ServiceInstance;
  * What this application knows about which instances accept its connections. It learns from the results of calls, from
  * {@link ConnectionTests}, and from the {@link ProcessWatch} of its node. It tells the cluster nothing, because a
  * firewall may block this caller only.
+ *
+ * <p>An instance whose process has ended is avoided without a time limit, until its node answers again. Go nodes and
+ * the instances of other registries have no watched process, so an answer from one of them holds for just
+ * {@link #ANSWER_HOLDS_FOR}.
  */
 public final class Connectivity {
 

@@ -10,7 +10,21 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.cloud.client.ServiceInstance;
 
-/** The fallback of a service, and the log and count of the calls that go there. {@link Rank} has the rule for that. Takes no lock. */
+/**
+ * The fallback of a service, and the log and count of the calls that go there. {@link Rank} has the rule for that.
+ * Takes no lock.
+ *
+ * <p>The caller decides to fail over, because it alone knows whether another region may have its data, and whether it
+ * can bear the latency. It has the fallback's instances before it needs them, so a failover takes no lookup.
+ *
+ * <p>The fallback can be any service, including one in this cluster or in another registry. If the fallback has a
+ * fallback of its own, calls do not go on to that third service. Calls keep the settings of the called service, such as
+ * its hints and its key header, and a key has the same owner for the callers of both regions. {@code DiscoveryClient}
+ * and {@code KeyOwners} do not fail over.
+ *
+ * <p>A proxy between two gateways must pass on {@link #HEADER}. A gRPC channel sends and obeys the header only if it
+ * has the policy {@code gossip}.
+ */
 public final class Failover {
 
     /**

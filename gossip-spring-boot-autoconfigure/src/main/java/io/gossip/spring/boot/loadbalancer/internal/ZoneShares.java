@@ -11,6 +11,18 @@ import org.springframework.cloud.client.ServiceInstance;
  * Divides the calls of one caller among the zones, so that no instance gets more than a multiple of the average. Each
  * zone keeps as many of its own calls as that bound allows. The rest goes to the zones whose instances would get less
  * than the average, in proportion to what they lack. All callers calculate the same, so they need no message.
+ *
+ * <p>Let {@code c} be a zone's share of the calling service's instances, and {@code u} its share of the called
+ * service's capacity. The zone keeps {@code min(c, bound * u)} of all calls. The other zones are filled up to the
+ * average at most, so the bound holds for each calling service, and therefore for their sum. Capacity includes
+ * warm-ups, and weights if the caller uses them. Instances without a zone form one more zone, which has no callers.
+ *
+ * <p>The catalog says where the callers are. Rates of calls are not gossiped, because the tags would change all the
+ * time. So the rule assumes that the callers are equally busy, and a zone gets more than the bound if one of them makes
+ * most of the calls.
+ *
+ * <p>The preference does not switch off at some size or imbalance, because users find that unpredictable. The strict
+ * preference suits zones that are distant sites, where a call to another zone is worse than a busy instance.
  */
 public final class ZoneShares {
 

@@ -37,6 +37,10 @@ import org.springframework.web.reactive.function.client.WebClient;
  * Lets each call go to the best instance, and to another one if that refuses connections. An idempotent call is repeated there. Any
  * other call is sent only once, so its instance is tested first if there is a doubt. Other failures are left to the
  * retry that the application has configured.
+ *
+ * <p>Some calls are tested, but not repeated: those of a WebMVC gateway's routes that call {@code lb()} in Java, and
+ * those of a client to which the application adds Spring Cloud's interceptor or filter itself. A load balancer of the
+ * application gets neither tests nor repetitions.
  */
 @AutoConfiguration(after = GossipLoadBalancerAutoConfiguration.class, before = LoadBalancerAutoConfiguration.class)
 @ConditionalOnClass(LoadBalancerClientFactory.class)

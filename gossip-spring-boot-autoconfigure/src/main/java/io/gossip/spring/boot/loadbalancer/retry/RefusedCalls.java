@@ -16,6 +16,11 @@ import reactor.util.retry.Retry;
  *
  * <p>The load balancer finds the {@link Attempts} of a blocking call on its thread, and those of a reactive one among the
  * attributes of its request.
+ *
+ * <p>Suppose that an instance books a payment and dies before it answers. The client tries again, is refused, and
+ * reports a refused connection, although the payment is booked. Some clients also repeat a {@code POST} on the same
+ * instance by themselves, which this class cannot prevent: OkHttp and {@code HttpURLConnection} when a connection
+ * breaks, and Apache HttpClient after the status 503 or 429.
  */
 final class RefusedCalls {
 

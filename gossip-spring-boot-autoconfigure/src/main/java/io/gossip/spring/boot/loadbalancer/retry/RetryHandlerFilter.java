@@ -22,6 +22,11 @@ import org.springframework.web.servlet.function.ServerResponse;
  * Repeats refused calls of the WebMVC gateway. Runs directly before its load balancer, and so inside a route's
  * {@code Retry} filter. A call with a body is not repeated: the body arrives only once, and the servlet API does not
  * tell whether the client has read a part of it.
+ *
+ * <p>To repeat calls after other failures, a route needs the filter {@code Retry} with
+ * {@code org.springframework.web.client.ResourceAccessException} among its {@code exceptions}. If {@code spring-retry}
+ * is on the class path, the application also needs
+ * {@code spring.cloud.gateway.server.webmvc.use-framework-retry-filter=true}.
  */
 final class RetryHandlerFilter implements HandlerFilterFunction<ServerResponse, ServerResponse> {
 

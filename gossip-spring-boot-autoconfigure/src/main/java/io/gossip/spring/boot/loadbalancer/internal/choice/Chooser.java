@@ -36,6 +36,9 @@ import org.springframework.util.function.SingletonSupplier;
  *       instance passes if the call's {@link Ranking} overrules it.
  *   <li>If the judge objects to the instance whose turn it is, the call is {@linkplain Moves moved}.
  * </ol>
+ *
+ * <p>The choice does not depend on latency or on the number of open calls, because an instance that fails quickly would
+ * then look best. A sticky session moves away from an unhealthy instance, but stays with a failing or slow one.
  */
 public final class Chooser {
 

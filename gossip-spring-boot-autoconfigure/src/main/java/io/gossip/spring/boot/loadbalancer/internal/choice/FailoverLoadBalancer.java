@@ -35,6 +35,22 @@ import reactor.core.publisher.Mono;
 /**
  * Hands each attempt of a call to the load balancer of a service or to that of its fallback, whichever has the better {@link Rank}.
  * It repeats nothing: a call reaches the fallback after a refusal just as it would reach another instance.
+ *
+ * <p>One usable instance prevents a failover, except for a call that has tested {@link Connectivity#MOST_TESTS} other
+ * instances in vain. A doubtful instance keeps its calls unless an instance of the fallback accepts a test connection.
+ * A {@code WebClient} call that starts on an event loop cannot wait for that test, so the first such call after a quiet
+ * minute may still go to the doubtful instance. In an application's tests, the fallback has to listen on loopback to
+ * pass. A mocked {@code POST} also fails over if the service's instance has a closed port on loopback and the
+ * fallback's port is open; a made-up address such as {@code 10.0.0.1} prevents that.
+ *
+ * <p>The retries of Spring Cloud LoadBalancer and of the gateways are recognised, and a retry of a {@code POST} goes to
+ * the same side as the first attempt. That does not hold if {@code retry-refused} is false, or if the route of a WebMVC
+ * gateway uses {@code lb()} in Java. Each attempt of {@code @Retryable}, Resilience4j, Feign's {@code Retryer} or
+ * Reactor's {@code retry} is a new call, so these can run a {@code POST} on both sides.
+ *
+ * <p>The method {@code get} of the fallback's suppliers runs for every call, on the same thread as that of the
+ * service's own suppliers. It should leave slow work to the {@code Flux} that it returns, and that {@code Flux} must
+ * allow several subscriptions.
  */
 @SuppressWarnings("rawtypes") // as Spring Cloud declares Request
 final class FailoverLoadBalancer implements ReactorServiceInstanceLoadBalancer {

@@ -12,6 +12,11 @@ import org.springframework.cloud.loadbalancer.support.LoadBalancerClientFactory;
 /**
  * Finds the suppliers for a fallback. A service's suppliers may restrict its calls, for instance to one version of an API, so
  * the fallback gets no calls unless it has suppliers of the same kinds.
+ *
+ * <p>If the application has replaced the service's default suppliers, the fallback's chain comes from the context of
+ * the fallback's name. That chain reads the settings under {@code spring.cloud.loadbalancer.clients} for that name, so
+ * the application has to copy them from the service. With ahead-of-time processing, both names must be in
+ * {@code spring.cloud.loadbalancer.eager-load.clients}.
  */
 final class FallbackSuppliers {
 

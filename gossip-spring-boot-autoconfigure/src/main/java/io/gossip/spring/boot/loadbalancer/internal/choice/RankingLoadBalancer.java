@@ -42,6 +42,10 @@ import reactor.core.publisher.Mono;
  *
  * <p>An instance is tested if the call might not be repeatable, and the instance is not known to accept connections. If it refuses them
  * while another instance does not, the call goes there. No client has seen the call by then, so nothing was sent.
+ *
+ * <p>A {@code WebClient} call that starts on an event loop gets no test before its first attempt. If a dead instance
+ * stays listed, as in a static list, one such {@code POST} fails whenever the caller tries that instance again.
+ * {@code LoadBalancerClient.choose} has no method or headers, and so gets neither a test nor a key.
  */
 @SuppressWarnings("rawtypes") // as Spring Cloud declares Request
 public final class RankingLoadBalancer implements ReactorServiceInstanceLoadBalancer {

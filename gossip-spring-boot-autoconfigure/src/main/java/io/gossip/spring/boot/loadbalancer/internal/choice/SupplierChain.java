@@ -37,6 +37,10 @@ import reactor.core.publisher.Mono;
  * <p>The chain of this library has a place for the ranking. Spring Cloud offers no way into other chains, so its own
  * suppliers there get a new delegate by reflection, as late as possible. Suppliers of the application are never
  * changed, and get their usual instances while one of the preferred ones is good: they may choose a shard by its position.
+ *
+ * <p>A supplier of the application keeps its delegate, so a cache directly below it cannot be bypassed. If that cache
+ * lies above a preference, calls stay with the preferred instances even if they all refuse. The application avoids that
+ * by adding the cache first, as in {@code .withCaching().withZonePreference()}.
  */
 @SuppressWarnings("rawtypes") // as Spring Cloud declares Request
 final class SupplierChain {

@@ -7,6 +7,9 @@ package io.gossip.spring.boot.loadbalancer.internal.sickness;
  * <p>Slow calls alone are no sign: they may be of a slow kind, or have met a garbage collection. So it looks for a
  * series without any quick call, and then for one in which even the quickest call is delayed twice as long. A series
  * of timeouts is enough by itself.
+ *
+ * <p>If there are many callers and each makes few calls, they can together fill a queue before any of them has seen it
+ * grow.
  */
 final class QueueWatch {
 

@@ -5,6 +5,8 @@ import java.time.Duration;
 /**
  * Estimates the 40th percentile of the time of successful calls, which stays with the healthy instances even if half of
  * all are slow. Each call moves the estimate a step towards its duration, a little further down than up.
+ *
+ * <p>If failed calls counted, quick rejections could make a healthy instance look slow.
  */
 final class UsualLatency {
 
