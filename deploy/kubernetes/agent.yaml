@@ -1,4 +1,5 @@
 # The agents show the cluster without a password. Their port is not named http, so the network policies keep it closed.
+# They are optional. If Prometheus gets its targets from them, admit it to the port named page.
 apiVersion: apps/v1
 kind: Deployment
 metadata:

@@ -1,3 +1,6 @@
+# Lets the members of a namespace call each other. Add the other ports that they call, such as one for gRPC.
+# Leave this file out if your own policies decide who may call whom. Calls go to the address of a pod, so those
+# policies must select pods.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:

@@ -1,3 +1,6 @@
+# For a namespace that denies egress. In any other namespace, it cuts the members off from all other destinations.
+# If your DNS runs outside kube-system, as NodeLocal DNSCache does, change the second rule. The tests do not cover
+# that rule, because their DNS server is not a pod.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:

@@ -1,5 +1,6 @@
 # An agent that accepts changes over HTTP, for the minute in which you replace the key. docs/kubernetes.md has the steps.
 # Its port is not named http, so the network policies keep it closed.
+# If the cluster spans several namespaces, store the new key in the secret of each.
 apiVersion: v1
 kind: Pod
 metadata:

@@ -9,14 +9,15 @@ import org.junit.jupiter.api.Test;
 class ManifestsTest {
 
     @Test
-    void theManualShowsTheManifestsThatAreTested() throws IOException {
+    void theManualLinksToTheManifestsThatAreTested() {
         assertThat(Manual.text())
-                .contains("```yaml\n" + read("gossip.yaml") + "```", "```yaml\n" + read("inventory.yaml") + "```");
+                .contains("](../deploy/kubernetes)", "](../deploy/kubernetes/inventory.yaml)")
+                .contains("kubectl apply -f deploy/kubernetes/gossip.yaml -f deploy/kubernetes/calls.yaml");
     }
 
     @Test
     void theStorefrontAndTheAgentsHaveTheSameSettings() throws IOException {
-        String inventory = read("inventory.yaml").replaceAll(" +#.*", "");
+        String inventory = read("inventory.yaml").replaceAll("(?m)^ *#.*\n| +#.*", "");
         assertThat(read("storefront.yaml")).isEqualTo(inventory.replace("inventory", "storefront"));
         String agent = inventory.replace("inventory", "gossip-agent").replace("port: http", "port: page");
         assertThat(read("agent.yaml"))
