@@ -33,6 +33,11 @@ public final class Gossip {
     /**
      * Loads a node's classes in the background. Class loading takes most of the time of the first start in a JVM, so call this as early as
      * possible in a program that does other work before it starts a node. Returns at once, opens no port and sends nothing.
+     *
+     * <p>A class archive (CDS) shortens the start further. JDK 17 writes one with
+     * {@code -XX:ArchiveClassesAtExit=app.jsa}, and reads it with {@code -XX:SharedArchiveFile=app.jsa}. From JDK 19
+     * on, add {@code -XX:+AutoCreateSharedArchive} to the second option, and the JVM writes the archive if it is
+     * missing.
      */
     public static void preload() {
         ClassPreloader.begin();

@@ -92,6 +92,14 @@ public final class GossipBuilder {
      * {@code web3-10.0.0.7-7946}, so it stays the same when a node is restarted. If two nodes have the same name, the others see only one
      * of them; see {@link io.gossip.serf.Serf#nameConflict}.
      *
+     * <p>If two live nodes have one name, the other members vote for the node that had it first, unless that node does
+     * not answer for a second. If there are no other members, both nodes keep the name. The loser gets the name within
+     * 15 s after the winner has gone. So if a rolling update starts a new node under the name of the old one, callers
+     * find neither of them for up to 15 s.
+     *
+     * <p>A node that loses a generated name takes a new one at once. It then starts with an empty member list, so its
+     * listeners get a {@code REAP} event and a {@code JOIN} event for each member.
+     *
      * @param name 1 to 255 bytes of UTF-8
      * @return this builder
      */
@@ -103,6 +111,16 @@ public final class GossipBuilder {
     /**
      * Sets the address to listen on, for both UDP and TCP. The default is {@code 127.0.0.1:7946}, which only processes on the same machine
      * can reach.
+     *
+     * <p>The default is loopback because adding a library must not open a port to the network.
+     *
+     * <p>A node announces one address, IPv4 or IPv6, which all members must be able to reach. If it listens on all
+     * interfaces, it announces the first of these that exists: the local address through which it reaches its seeds, a
+     * private address, a public address, or loopback. If the machine's address changes, the node announces the new one.
+     *
+     * <p>The members need both UDP and TCP, unless all of them use {@link #quic}. With TCP alone, members stay alive,
+     * but news spreads slowly. Callers may then miss a new instance for a minute or more, and keep avoiding an instance
+     * that has recovered.
      *
      * @param host a literal IP address, or {@code 0.0.0.0} or {@code ::} for all interfaces, with IPv4 and IPv6; the node then chooses
      *     which address of this machine to advertise, unless {@link #advertise} is set
@@ -117,6 +135,8 @@ public final class GossipBuilder {
 
     /**
      * Sets how many of the following ports to try if the port is taken. By default 0: the start fails if the port is taken.
+     *
+     * <p>The default is 0 because a configured port usually matches a firewall rule.
      *
      * @param tries 0 or more
      * @return this builder
@@ -144,6 +164,17 @@ public final class GossipBuilder {
      * another one. The node tries its seeds in the background when it starts, and again as long as they are not members, resolving their
      * names each time. Its own address may be among them, so all nodes can have the same list. A full name such as
      * {@code _gossip._tcp.example.org} stands for the hosts and ports in its SRV records.
+     *
+     * <p>If a host name has several addresses, each is a seed. To join, the node needs an answer from one seed other
+     * than itself. The JVM caches the address of a name for 30 s, or forever with {@code networkaddress.cache.ttl=-1}.
+     * It also caches a failed lookup for 10 s, which can delay a join by that long.
+     *
+     * <p>The name of SRV records has the form {@code _service._tcp.domain} or {@code _service._udp.domain}. Write it in
+     * full, because DNS search domains do not apply. Each attempt to join uses up to 32 of the records. A runtime made
+     * with {@code jlink} needs the module {@code jdk.naming.dns} for them.
+     *
+     * <p>The sides of a network split find each other through the seeds, or through members that they knew before. If
+     * all nodes of one side were replaced during the split, the sides need a seed to merge.
      *
      * @param seeds each {@code host}, {@code host:port} or {@code name/host:port}
      * @return this builder
@@ -184,6 +215,22 @@ public final class GossipBuilder {
      * <p>The format is that of a Go {@code serf agent}. The folder must exist, and each node needs its own file. The file is in use while the
      * node is {@link #connected}.
      *
+     * <p>Use a writable folder on a local disk. While the disk does not respond, the listeners for user events are not
+     * called. The node locks the file, so a second node with the same file does not start. Delete the file to move the
+     * node to another cluster. Go's agent can use the same file with its option {@code -snapshot}, and also needs
+     * {@code -rejoin} after a leave.
+     *
+     * <p>The node gets a missed event if the event is among the last 512. If the process is killed, the event that is
+     * being delivered at that moment can be lost. After a power failure, the last few events may be delivered again.
+     *
+     * <p>Register a listener with {@link io.gossip.serf.Serf#onEvent(Consumer)}, even one that does nothing, because
+     * the node holds events back for it. Once 1,024 events are waiting, further events are dropped, and their senders
+     * see a failure. The builder's {@link #onEvent} does not count, because it is for changes of members.
+     *
+     * <p>If you use events, give every node a file. Events are numbered, and the file records the last number. If the
+     * whole cluster stops and a node without a file starts first, that node counts from the beginning again. The other
+     * nodes then discard its first events as already delivered.
+     *
      * @param file the path of the file, which need not exist yet
      * @return this builder
      */
@@ -205,6 +252,8 @@ public final class GossipBuilder {
 
     /**
      * Adds a tag. All tags together may take 512 bytes on the wire.
+     *
+     * <p>Each tag takes the length of its name and its value, plus two to six bytes.
      *
      * @param key the tag's name
      * @param value the tag's value
@@ -243,6 +292,11 @@ public final class GossipBuilder {
      * Sets the key that encrypts all traffic between the nodes; by default there is none, and no encryption. All nodes of the cluster need
      * the same key. Every node that has it is trusted.
      *
+     * <p>The cipher is AES-GCM, which should not encrypt more than 2^32 messages with one key (NIST SP 800-38D, section
+     * 8.3). An idle cluster of a hundred nodes sends that many in eight months, and a larger or busier cluster does so
+     * sooner. Replace the key in time with {@link io.gossip.serf.ClusterKeys#rotate}. Logs and exceptions do not show
+     * the key, but a heap dump contains it.
+     *
      * @param base64 base64 of 16, 24 or 32 random bytes, as printed by {@code openssl rand -base64 32}
      * @return this builder
      * @throws ConfigurationException if it is null, for example because an environment variable is not set: a node must not run unencrypted
@@ -272,6 +326,10 @@ public final class GossipBuilder {
      * array of base64 keys, the encrypting key first. The file must exist and should be readable only by its owner; it is rewritten when
      * {@link GossipNode#keys()} change. Needs {@code tools.jackson.core:jackson-core} on the class path.
      *
+     * <p>The folder must be writable when the keys change, because the node replaces the file. You can also change the
+     * key with three rolling restarts, in which the file contains first {@code [old, new]}, then {@code [new, old]} and
+     * then {@code [new]}.
+     *
      * @param file the path of the file
      * @return this builder
      */
@@ -285,6 +343,21 @@ public final class GossipBuilder {
      * their state over TLS, in which both ends check each other's certificate, and use such streams to agree on the keys that encrypt
      * packets. If {@link #encryptionKey} is set, too, nodes that only have the key are accepted as well, so that a running cluster can move
      * from the key to certificates. The start waits for a certificate that becomes valid within 30 seconds.
+     *
+     * <p>The certificate must allow {@code serverAuth} and {@code clientAuth}. Each node checks certificates by its own
+     * clock, so a node with a wrong clock can refuse a valid certificate or accept an expired one.
+     *
+     * <p>If the members have both a shared key and certificates, a new node needs just one of the two. A node that
+     * joins with a certificate is told the shared key. A shared key stops working within a minute after it has been
+     * removed from all members.
+     *
+     * <p>A node loses its access when a certificate in its chain expires, or when no member trusts its authority any
+     * longer. Within a minute, or a few seconds more with {@link Profile#WAN}, the node is no longer a member and
+     * cannot read what is sent. It joins again by itself once its certificate is renewed. Revoking a certificate does
+     * not remove a node that is already a member.
+     *
+     * <p>Remove an authority from all nodes in quick succession. For as long as some members trust a node and others do
+     * not, the members replace the keys of their packets every 15 s.
      *
      * @param credentials the certificate and the trusted authorities
      * @return this builder
@@ -313,6 +386,16 @@ public final class GossipBuilder {
      * {@code billing.example.com} covers the service {@code billing} and the nodes {@code billing} and {@code billing-…}. All nodes need
      * {@link #credentials}.
      *
+     * <p>A name counts if it is the certificate's common name, a DNS name or a SPIFFE identity. The start fails if the
+     * certificate does not cover the node's name. The key must be an EC or EdDSA key, or an RSA key of up to 4,096
+     * bits. The chain begins with the node's own certificate, and may have 8 certificates and 16 KB. With an RSA key or
+     * an intermediate certificate, callers in a large cluster find a new instance a few seconds later than otherwise.
+     * Go nodes cannot prove their names.
+     *
+     * <p>An attacker who has stolen a node's private key can still pose as that node, and read and send events. The
+     * attacker can also answer probes in the name of a dead node, so that it stays listed, and claim that other members
+     * have failed. Those members correct the claim within a second.
+     *
      * @param names the meaning
      * @return this builder
      */
@@ -324,6 +407,19 @@ public final class GossipBuilder {
     /**
      * Sets whether the node uses QUIC on its UDP port with members that do so, too; by default false. A cluster in which all nodes do also
      * works where TCP is blocked. Needs {@link #credentials}, and {@code io.netty:netty-codec-native-quic} for this platform on the class path.
+     *
+     * <p>Where TCP works, QUIC is no more secure than certificates without it, and costs memory and processor time. The
+     * certificate needs an RSA, P-256 or P-384 key that can be exported from its key store. QUIC uses TLS 1.3, whatever
+     * protocols the credentials allow.
+     *
+     * <p>The library must have the same version as the other Netty jars. Its classifiers are {@code linux-x86_64} and
+     * {@code linux-aarch_64}, which need glibc, and {@code osx-x86_64}, {@code osx-aarch_64} and
+     * {@code windows-x86_64}.
+     *
+     * <p>Without TCP, the cluster takes about a second longer to suspect a killed process, because it sees no refused
+     * connections. A node with a shared key, or without {@link #verifyIncoming}, asks its seeds over TCP, so it cannot
+     * join where TCP is blocked. Events above about 1,150 bytes do not fit into QUIC's packets, and travel in ordinary
+     * encrypted packets.
      *
      * @param quic true to use QUIC
      * @return this builder
@@ -338,6 +434,9 @@ public final class GossipBuilder {
      * encryption: first restart every node with the key and with both {@code verifyIncoming} and {@link #verifyOutgoing} off, then with
      * {@code verifyOutgoing} on, then with both on.
      *
+     * <p>This setting and {@link #verifyOutgoing} cannot change while the node runs. A switch that works at run time
+     * could be turned back, and no configuration file would show it.
+     *
      * @param verifyIncoming true to reject unencrypted messages
      * @return this builder
      */
@@ -349,6 +448,9 @@ public final class GossipBuilder {
     /**
      * Sets whether a node with a key encrypts what it sends; by default true. Use false only while migrating a running cluster to
      * encryption; see {@link #verifyIncoming}.
+     *
+     * <p>If this is false, {@link #verifyIncoming} must be false too. A node that sends unencrypted messages but
+     * rejects them would split the cluster.
      *
      * @param verifyOutgoing true to encrypt
      * @return this builder
@@ -362,6 +464,11 @@ public final class GossipBuilder {
      * Sets the cluster's name, which is sent in front of every message; by default none. It keeps clusters with different labels from
      * merging by mistake. The label is not a secret, and protects against attackers only together with a key.
      *
+     * <p>Two clusters with the same label and key merge as soon as a node of one contacts the other, for instance after
+     * an IP address was reused. Every member then logs a warning, usually within seconds but sometimes after a few
+     * minutes. The warning needs a node in each cluster that has known another member for at least ten seconds. A node
+     * that has just started, or has been alone since its start, joins the wrong cluster without a warning.
+     *
      * @param label up to 255 bytes of UTF-8; empty for none
      * @return this builder
      */
@@ -373,6 +480,9 @@ public final class GossipBuilder {
     /**
      * Sets a second label that this node accepts; by default none. It changes the label of a running cluster in three rolling restarts:
      * accept the new label; send the new label and accept the old one; remove this setting.
+     *
+     * <p>Go nodes cannot accept a second label. Restart them with the new label during the second restart. Until that
+     * restart is complete, each Go node reaches just the members that have its label.
      *
      * @param label up to 255 bytes of UTF-8; empty to accept nodes without a label
      * @return this builder
@@ -430,6 +540,9 @@ public final class GossipBuilder {
 
     /**
      * Sets how messages are encoded; by default in the format of Go's memberlist.
+     *
+     * <p>If the codec encrypts messages, the node does not know that. It does not rotate the codec's key, and features
+     * that require encryption, such as Spring Cloud Bus, stay off.
      *
      * @param codec the same for all nodes of a cluster; called on the event loop
      * @return this builder
@@ -515,6 +628,11 @@ public final class GossipBuilder {
     /**
      * Sets a group of event loops to share between many nodes in one JVM; by default each node has its own thread. If the nodes share
      * {@link #eventExecutor} as well, an idle node has no thread of its own.
+     *
+     * <p>The default is a thread for each node, because a busy node on a shared thread delays the probes of the others.
+     *
+     * <p>Closing a node takes about two seconds, because the node leaves the cluster. To stop many nodes quickly, call
+     * {@link GossipNode#leave} on all of them before you close the first, or call {@link GossipNode#shutdown}.
      *
      * @param loops owned by the caller: closing a node does not close them; close them only after all their nodes
      * @return this builder

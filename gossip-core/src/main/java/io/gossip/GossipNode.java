@@ -33,7 +33,27 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** A running node with its own sockets; started by {@link GossipBuilder#start}. Thread-safe. */
+/**
+ * A running node with its own sockets; started by {@link GossipBuilder#start}. Thread-safe.
+ *
+ * <p><b>File descriptors.</b> Allow a node 4,096 descriptors; most nodes use far fewer. Its sockets, event loop and
+ * files take fewer than 10. It keeps an idle connection to each member that the application has called in the last five
+ * minutes, and one from each member that calls the application, up to 1,024 of each kind. Other nodes may open up to
+ * 1,024 connections for single exchanges. The node itself opens a few hundred if many members fail or return at once.
+ * On Linux, the JVM raises its soft limit to the hard limit, so the hard limit counts. A node that runs out of
+ * descriptors keeps running, but cannot open or accept connections until some are free.
+ *
+ * <p><b>Clocks.</b> Membership does not need the machines' clocks to agree. Timeouts use the monotonic clock, and
+ * counters order the events and the changes of members. The time of day decides whose turn it is to probe a member, so
+ * wrong clocks delay the detection of a silent member by a few seconds at worst. It also decides whether a certificate
+ * is valid, and for how long a restarted node looks for the failed members in its snapshot file.
+ *
+ * <p><b>Recovery.</b> With {@link Profile#LAN}, all catalogs are right again 10 s after a network split of up to five
+ * minutes. They need 30 s after a longer split, or after a host was paused or cut off. If all nodes restart under their
+ * old names at new addresses, the catalogs are right 5 s after the last start. If the DNS name of a seed appears late,
+ * a node finds the seed within 5 s in its first five minutes, and within 30 s afterwards. Recovery can take 45 s after
+ * several disturbances at once, or if a node keeps crashing in a very small cluster.
+ */
 public final class GossipNode implements AutoCloseable {
 
     private static final Logger log = LoggerFactory.getLogger(GossipNode.class);

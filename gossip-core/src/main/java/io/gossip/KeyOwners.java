@@ -24,6 +24,18 @@ import java.util.function.Supplier;
  * hint owns none.
  *
  * <p>Thread-safe, without locks. Keep the object: it prepares the choice once for each change of the service.
+ *
+ * <p>No key has an owner until the node's first attempt to join has ended, which takes 5 s at most. A node that does
+ * not know the others yet would own every key. A node that was started without a connection, as in a test, is a cluster
+ * of its own, and owns all keys of the services that it offers. A node that was
+ * {@linkplain GossipNode#disconnect disconnected} names no owner.
+ *
+ * <p>An instance that warms up gets keys in proportion to its reduced share. An instance with the weight 0 gets keys
+ * only if no other instance is left that is healthy and not suspected. Keys are spread evenly, but their calls may not
+ * be: one very busy key loads one instance.
+ *
+ * <p>The load balancer can choose another instance than this class in two cases: the owner refuses this caller's
+ * connections, or another registry lists instances that are not in the cluster.
  */
 public final class KeyOwners {
 

@@ -325,6 +325,9 @@ public final class MemberlistConfigBuilder {
      * node does not start if its name and metadata are too long for gossip packets of this size; 1,400 bytes are always
      * sufficient.
      *
+     * <p>Lower the size if your network drops packets of 1,400 bytes. The size also limits an event, a query and an
+     * answer.
+     *
      * @param packetSize 512 to 65,000
      * @return this builder
      */
@@ -382,6 +385,8 @@ public final class MemberlistConfigBuilder {
      * Sets the networks that members may be in, for example {@code Cidr.parse("10.0.0.0/8")}; empty, the default,
      * allows all.
      *
+     * <p>Without encryption, hosts outside these networks can still read the member list.
+     *
      * @param allowedNetworks the networks
      * @return this builder
      */
@@ -429,6 +434,10 @@ public final class MemberlistConfigBuilder {
     /**
      * Sets the average number of packets per second that are accepted from one IP address: 10,000 by default. See
      * {@link InputConfig}.
+     *
+     * <p>All nodes behind one NAT gateway share this allowance, and that of {@link #maxInboundStreamsPerSource}. If
+     * they exceed it, the receiving node logs {@code Dropped input from}. Then raise both limits on the nodes outside
+     * the gateway.
      *
      * @param packetsPerSecondPerSource 100 to 1,000,000, or zero for no limit
      * @return this builder

@@ -8,6 +8,9 @@ import java.util.Objects;
 /**
  * The broadcasts of a node's application: one queue of limited size for each priority. Used on the node's event loop;
  * users of a {@link Memberlist} call {@link Memberlist#broadcast} instead.
+ *
+ * <p>memberlist has a single queue, which runs callbacks under its lock. Here urgent messages go first, and there is no
+ * lock.
  */
 @Internal
 public final class UserBroadcasts {

@@ -21,6 +21,8 @@ import org.slf4j.LoggerFactory;
  * <p>Must get all events of a subject from the first one on. Events are added by one thread at a time, and delivered by
  * one task at a time.
  *
+ * <p>If events were dropped instead, an application that counts members would have a wrong count forever.
+ *
  * @param <E> events
  * @param <S> state of a subject, as far as events describe it
  */

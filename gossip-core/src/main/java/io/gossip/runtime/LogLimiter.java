@@ -29,6 +29,8 @@ import org.slf4j.helpers.MessageFormatter;
 public final class LogLimiter {
 
     private static final Duration DEFAULT_INTERVAL = Duration.ofSeconds(10);
+
+    /** The most peers for which the rate of log lines is limited separately. */
     private static final int DEFAULT_KEYS = 1_000;
 
     /** Represents all peers for which the table has no room. */

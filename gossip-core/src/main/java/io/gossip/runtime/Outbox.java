@@ -16,6 +16,9 @@ import java.util.function.Consumer;
  *
  * <p>Everything submitted in one step of the event loop goes out together at the end of the step. Unless stated
  * otherwise, methods must be called on the event loop.
+ *
+ * <p>So a listener always sees the change that it is notified of, and a push/pull that changes a thousand members
+ * copies the member list once.
  */
 @Internal
 public final class Outbox {

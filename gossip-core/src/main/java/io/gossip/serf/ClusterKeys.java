@@ -34,6 +34,9 @@ public final class ClusterKeys {
      *
      * <p>This does not lock out someone who has the old key: the new key travels under the old one.
      *
+     * <p>A member that was killed counts as failed for a day, even if it has been replaced under another name. Remove
+     * it with {@link Serf#forceLeave}, and repeat the call.
+     *
      * @param key 16, 24 or 32 bytes
      * @return completes with the result of the last step
      */

@@ -514,6 +514,17 @@ public final class Serf implements AutoCloseable {
      * for a while get it later. Two equal events that two nodes send at the same time may arrive as one.
      * A node that has just started holds its events until it has joined, or none of its seeds has answered.
      *
+     * <p>Events may arrive out of order; see {@link UserEvent#time()}. A member that was cut off gets the events that
+     * it missed, up to the last 512. Members that join later get them only with
+     * {@link SerfConfig.Builder#replayEvents}.
+     *
+     * <p>A cluster carries thousands of events a second. With Go's agents, or with more than 2,048 members, events
+     * spread by gossip, which carries about thirty a second.
+     *
+     * <p>The largest event follows from {@link io.gossip.memberlist.MemberlistConfigBuilder#packetSize}, minus the
+     * headers and the cluster's label. A larger packet size raises the limit, up to Serf's maximum of 9,216 bytes. A Go
+     * agent has its own limit for the events that it sends, 512 bytes by default.
+     *
      * @param name the event's name
      * @param payload the event's data, possibly empty. Name and data must fit into a packet together, which leaves about 1,300 bytes
      * @return completes when all members have confirmed the event, apart from those that have left or failed. Go's serf agents confirm
@@ -551,6 +562,9 @@ public final class Serf implements AutoCloseable {
 
     /**
      * Asks the applications of all or some members, including this one, and also Go's serf agents.
+     *
+     * <p>A query for some members is not private. It is gossiped through the whole cluster, and the other members pass
+     * it on without calling their handlers.
      *
      * @param query the question
      * @return completes when all members have answered that the query is addressed to, or at its timeout; fails with an

@@ -530,6 +530,9 @@ public final class SerfConfig {
          * that the other side knows, including those that are gone. It gets a single member when that appears, returns, or changes its address
          * or tags; a refused announcement is ignored and not forwarded.
          *
+         * <p>Give all nodes the same filter, or their member lists will differ. The filter prevents mistakes, not
+         * attacks: a node chooses its own tags, and the events of a refused node are still delivered.
+         *
          * @param filter returns false to refuse all that it was given. Called like a listener; an exception refuses, and so does taking longer
          *     than a quarter of the stream timeout
          * @return this builder

@@ -11,6 +11,9 @@ import java.io.OutputStream;
  *
  * <p>The application can provide its own. It is called on the event loop, and has to be thread-safe if several nodes
  * share it.
+ *
+ * <p>Since each request lists the names, no node has to remember what each member supports. Packets keep Go's LZW; most
+ * are pings, which are too short to compress.
  */
 public interface Compressor {
 

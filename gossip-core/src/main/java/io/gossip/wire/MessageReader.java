@@ -14,6 +14,7 @@ final class MessageReader {
     /** Maximum number of version bytes; those after the sixth currently have no meaning. */
     private static final int MAX_VERSION_BYTES = 64;
 
+    /** The length of an IPv6 address. */
     static final int MAX_ADDRESS_BYTES = 16;
 
     private final WireLimits limits;

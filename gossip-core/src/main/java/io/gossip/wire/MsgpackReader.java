@@ -17,6 +17,10 @@ import java.nio.charset.StandardCharsets;
  * {@link Reason#TRUNCATED}.
  *
  * <p>The position is undefined after an exception; {@link #position(int)} returns to an earlier one.
+ *
+ * <p>Go's libraries use MessagePack as it was before 2013, and their reader tolerates variations that this one must
+ * accept too. The library {@code msgpack-core} offers neither, uses {@code sun.misc.Unsafe}, and allocates a buffer for
+ * each message.
  */
 @Internal
 public final class MsgpackReader {

@@ -12,6 +12,8 @@ import org.jspecify.annotations.Nullable;
  * <pre>[label] [encryption] [checksum] [compression] [compound] messages</pre>
  *
  * <p>Each layer may be absent. Owned by one event loop: buffers and ciphers are reused for every packet.
+ *
+ * <p>There is one cipher, AES-GCM, and one checksum, CRC-32, because other algorithms save microseconds at best.
  */
 @Internal
 public final class PacketFraming {

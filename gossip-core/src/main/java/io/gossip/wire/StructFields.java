@@ -28,6 +28,8 @@ public final class StructFields {
     // Limit the work for one struct, which is repeated when more of a stream has arrived. Real structs have at most
     // nine fields.
     static final int MAX_FIELDS = 64;
+
+    /** The most values in an unknown field. */
     static final int MAX_SKIPPED_VALUES = 1024;
 
     private final MsgpackReader in;

@@ -48,6 +48,9 @@ import org.jspecify.annotations.Nullable;
  * }</pre>
  *
  * <p>Hosts are named {@code n1}, {@code n2} and so on, and so is the first process of each. Not thread-safe.
+ *
+ * <p>The simulations whose figures are in the manual call delegates on the event loop instead of through a dispatcher,
+ * so that the figures stay reproducible.
  */
 public final class Simulation {
 

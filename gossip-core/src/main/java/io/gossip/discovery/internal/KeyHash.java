@@ -2,7 +2,10 @@ package io.gossip.discovery.internal;
 
 /**
  * The hash that assigns keys to instances. Callers of different releases must name the same owner, so it never changes; {@code
- * docs/routing.md} has its definition and test vectors. Allocates nothing.
+ * docs/reference/formats.md} has its definition and test vectors. Allocates nothing.
+ *
+ * <p>It is FNV-1a with the finalizer of SplitMix64, which takes a few lines in any language. It is no defence against
+ * callers who choose keys in order to load one instance; they could simply repeat one key.
  */
 final class KeyHash {
 

@@ -28,7 +28,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** The instances that members offer for other processes (serf protocol reference, section 3.13). Thread-safe. */
+/**
+ * The instances that members offer for other processes (serf protocol reference, section 3.13). Thread-safe.
+ *
+ * <p>Callers do not associate these instances with the member that offers them, so a failed call to one of them casts
+ * no doubt on that member.
+ */
 public final class ProxiedInstances {
 
     /** The most instances of one member, in any status. */

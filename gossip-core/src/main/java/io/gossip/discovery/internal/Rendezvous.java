@@ -16,6 +16,8 @@ import org.jspecify.annotations.Nullable;
  * <p>It uses only what all members know. An instance that is suspected, or says that it is unhealthy, gets keys only if no other is left,
  * unless that holds for most instances. Immutable; a choice takes no lock and allocates nothing.
  *
+ * <p>The method needs no ring and no shared state. Its price is one draw for each instance in each choice.
+ *
  * @param <T> the type of the instances
  */
 public final class Rendezvous<T> {

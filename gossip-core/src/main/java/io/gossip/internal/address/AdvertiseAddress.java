@@ -45,6 +45,9 @@ import org.slf4j.LoggerFactory;
  * machine without a network gets the loopback address until it has one.
  *
  * <p>The address stays the same as long as this machine has it, whatever interfaces are added.
+ *
+ * <p>A node that listens on all interfaces encodes an IPv4 address in 4 bytes, whereas Go uses 16. Both forms are
+ * valid.
  */
 public final class AdvertiseAddress implements OwnAddress {
 

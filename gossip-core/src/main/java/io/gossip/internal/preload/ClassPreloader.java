@@ -37,6 +37,9 @@ import java.util.concurrent.ThreadFactory;
  * millisecond, so it is simply repeated for every node.
  *
  * <p>A list of class names instead would need maintenance, and would link no lambdas.
+ *
+ * <p>Do not write two classes that need each other in their static initialisers. Two threads could load them in
+ * opposite order, and deadlock.
  */
 public final class ClassPreloader {
 

@@ -15,6 +15,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * Content that a member announces by its fingerprint in a tag (serf protocol reference, section 3.13).
  *
+ * <p>Larger tags are no option, because Go nodes drop larger packets. Members with the same content have the same
+ * fingerprint, so a node keeps one copy for them all. If the tags are signed, the signature covers the fingerprint and
+ * thus the attachment.
+ *
  * @param kind what it contains
  * @param root the fingerprint in the tag
  * @param pages by their fingerprints

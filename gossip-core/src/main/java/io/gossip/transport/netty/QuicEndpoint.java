@@ -37,6 +37,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A packet never waits for a handshake, because a probe would then measure the handshake. Until a connection is
  * open, packets are sent outside QUIC; the packet keys encrypt them in either case.
+ *
+ * <p>QUIC does not replace ordinary packets for two more reasons. A probe could go into a connection that a restarted
+ * peer has forgotten, and a large cluster would start with a handshake for each pair of nodes.
  */
 @SuppressWarnings("FutureReturnValueIgnored") // like any packet, one that is sent again may get lost
 final class QuicEndpoint {

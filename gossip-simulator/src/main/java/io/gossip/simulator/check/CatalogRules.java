@@ -24,6 +24,10 @@ import org.jspecify.annotations.Nullable;
  * members at once keeps the last instances of their services, as {@link io.gossip.discovery.Catalog} says.
  *
  * <p>Public for the chaos runs. May change in any release.
+ *
+ * <p>These rules have simulations of their own, which use {@code Serf} as applications do. The other simulations
+ * shorten Serf's timeouts and read the nodes' internal state, so they would not show what a caller sees after a long
+ * outage.
  */
 public final class CatalogRules implements SimulationListener {
 

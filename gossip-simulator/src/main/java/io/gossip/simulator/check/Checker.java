@@ -21,6 +21,9 @@ import java.util.stream.Collectors;
  * <pre>{@code
  * Checker checker = Checker.of(simulation); // before the first process starts
  * }</pre>
+ *
+ * <p>It watches the nodes from outside, because assertions in the engine would see one node and share its mistakes. A
+ * check may excuse a violation if the same run shows its cause, such as an injected fault.
  */
 public final class Checker implements SimulationListener {
 

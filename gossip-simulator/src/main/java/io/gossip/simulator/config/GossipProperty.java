@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** A property of {@code docs/configuration.md}, and whether it has an effect in a simulation. */
+/** A property of {@code docs/reference/properties.md}, and whether it has an effect in a simulation. */
 record GossipProperty(String name, Kind kind, boolean isUsed) {
 
     enum Kind {

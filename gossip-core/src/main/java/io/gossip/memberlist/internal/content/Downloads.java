@@ -30,8 +30,13 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Downloads {
 
+    /** The most chains, or pages, that this node tries to fetch. */
     public static final int MAX_MISSING = 10_000;
+
+    /** The most open requests. Each node gets one at a time. */
     public static final int MAX_REQUESTS = 8;
+
+    /** The most chains or pages in one request. */
     public static final int MAX_PER_REQUEST = PushPull.MAX_WANTED_BYTES / Pages.FINGERPRINT_BYTES;
 
     /** How long content is searched for, unless the timeout of streams is longer. */

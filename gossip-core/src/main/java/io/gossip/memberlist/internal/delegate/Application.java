@@ -32,6 +32,10 @@ import org.jspecify.annotations.Nullable;
  * The application as seen by the protocol: receives notifications and answers questions, whether its delegates run on
  * the event loop or elsewhere. An answer may therefore arrive later, and the state it was based on must be checked
  * again.
+ *
+ * <p>A {@code Memberlist} calls all delegates on the application's executor, even those whose decision the node needs.
+ * Go calls them under the lock of the member table, where a slow one freezes the node. An ack never waits for the
+ * delegate that supplies its payload: it carries the payload that the delegate supplied for the previous ping.
  */
 public final class Application {
 

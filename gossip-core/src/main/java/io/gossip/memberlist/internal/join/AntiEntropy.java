@@ -52,6 +52,9 @@ import org.slf4j.LoggerFactory;
  * members that the others know already. Here a new node skips that if all of them get news directly and make early
  * exchanges. A second seed may belong to another cluster, which would then not hear of them, so it gets them in another
  * exchange.
+ *
+ * <p>If a state lists a departed node with incompatible protocol versions, or a node with fewer than the six version
+ * numbers, that node is skipped. In memberlist the whole exchange fails, so one node can block all joins.
  */
 public final class AntiEntropy implements MemberTable.Listener {
 

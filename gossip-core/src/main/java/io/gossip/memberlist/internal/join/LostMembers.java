@@ -18,6 +18,9 @@ import java.util.random.RandomGenerator;
  * <p>Most of them have crashed, and must not distract from the few that are behind a split. The smaller side of every split loses at least
  * half of its members within a short time. Members that were lost in this way are <em>split off</em>: they are looked for more often, and
  * forgotten last. The first one that is found again brings back the others.
+ *
+ * <p>A node remembers up to {@link #MAX_MEMBERS} members, by default for 72 hours. With a snapshot file, it remembers
+ * them across restarts.
  */
 final class LostMembers {
 

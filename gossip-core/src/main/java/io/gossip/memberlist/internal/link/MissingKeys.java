@@ -25,6 +25,7 @@ import java.util.Set;
  */
 public final class MissingKeys {
 
+    /** The most packets that wait for their key. */
     static final int MAX_PACKETS = 128;
 
     /** So that a sender that never answers leaves room for others. */

@@ -38,6 +38,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <p><b>A shared key is only lent.</b> Nodes without one need it to read the nodes that have it. They do not encrypt
  * with it, do not pass it on, and forget it unless it is told again, so it ends when no node is configured with it.
+ *
+ * <p>The alternative to these keys, DTLS, would need a session for each pair of nodes. The price is that any member can
+ * forge the packets of another.
  */
 public final class PacketKeys {
 

@@ -14,6 +14,8 @@ import java.util.random.RandomGenerator;
  * container with published ports, a node answers from a different port than it announces. Therefore only the receivers
  * of a ping can know its number: it has 32 bits from a secure random source, and becomes invalid when the ping ends
  * (protocol reference, section 18.4).
+ *
+ * <p>Go counts the number up, so an attacker can guess it and keep a dead node alive with forged acks.
  */
 public final class PendingAcks {
 

@@ -27,6 +27,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>There is one probe at a time. The next one starts an interval after the start of the last one, or at its end if it
  * took longer. A member that may have failed is probed {@linkplain #probeNow out of turn}.
+ *
+ * <p>Every interval has a probe, whereas memberlist skips some in a cluster of two or three. The probe of a member with
+ * an unusable address or no name fails, so the member is declared dead. In memberlist it stays forever.
  */
 public final class FailureDetector {
 

@@ -28,6 +28,8 @@ import java.net.InetSocketAddress;
  * <p>Only members are pinged, at their announced address, and the requesting host: a node that is no longer a member
  * finds out in this way whether it can be reached. Answers go to members or back to the sender. An attacker can
  * therefore not use this node to send packets to third parties (section 18.4).
+ *
+ * <p>The timing of the nack assumes that all nodes use similar timeouts.
  */
 public final class IndirectPings {
 

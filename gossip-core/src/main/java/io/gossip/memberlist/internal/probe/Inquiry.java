@@ -19,6 +19,12 @@ import java.util.Set;
  * <p>A missing ack says something about the target only if this node reaches a helper. So each request comes
  * with a ping for the helper, which every implementation answers at once; a nack takes half a second. A
  * helper that has answered is a <em>witness</em>. While witnesses are missing, each round asks twice as many members.
+ *
+ * <p>The prober begins with the members that helped last time. It then asks the member that pinged it last, and more
+ * and more others. In memberlist, a node that a firewall separates from most others keeps suspecting healthy members.
+ * Where each node reaches just four neighbours, however, this search adds wrong suspicions.
+ *
+ * <p>The helpers check a refusal before the cluster hears of it, which takes about 15 ms on a local network.
  */
 final class Inquiry {
 

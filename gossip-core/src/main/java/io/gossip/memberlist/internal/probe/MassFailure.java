@@ -25,6 +25,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>That probe waits until a later successor has answered promptly. A node that is slow or cut off gets no such answer, and would otherwise
  * suspect a dozen healthy members at once. A node searches seldom and not far, so that an overloaded cluster is not flooded.
+ *
+ * <p>A node searches once in 15 probe intervals at most. So a second mass failure within that time takes a few seconds
+ * longer to find.
  */
 final class MassFailure implements MemberTable.Listener, PendingAcks.Listener {
 

@@ -69,6 +69,17 @@ import org.slf4j.LoggerFactory;
  * <p>An ack counts regardless of its source, because only the target and the helpers know the sequence number
  * ({@link PendingAcks}). The pings contain no return address, so acks are sent to where the ping came from. A probe
  * therefore tests its target, whether or not this node can be reached at the address that it announces.
+ *
+ * <p>A host also answers a UDP packet for a closed port, with ICMP's <em>port unreachable</em>. But the JDK and Netty
+ * cannot read that answer from a UDP socket that serves many peers, so the probe uses TCP. The error <em>No route to
+ * host</em> is no refusal here, because the cause may be this node's own network. Windows reports a refusal after about
+ * 2 s, which is too late for a probe. A node on Windows therefore relies on suspicion for all members to which it has
+ * no idle connection.
+ *
+ * <p>Not counting dead helpers has a price. A few nodes that are cut off together suspect the others sooner, and one of
+ * two nodes does not slow its probes when the other answers late.
+ *
+ * <p>The ping over TCP keeps a cluster without UDP running, which hides that fault.
  */
 public final class Probe implements PendingAcks.Listener, Transport.SendListener {
 

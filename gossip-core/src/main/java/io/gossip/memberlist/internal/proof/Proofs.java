@@ -39,6 +39,9 @@ import org.slf4j.LoggerFactory;
  *
  * <p>The form is chosen by the node that sends a proof, not by its author. So no node has to announce itself again when
  * the first node of an earlier release joins, or the last one leaves.
+ *
+ * <p>The short form has a fingerprint in place of the chain, which would leave no room for tags in a packet. The
+ * receiver fetches a chain that it lacks, and the announcement waits meanwhile.
  */
 public final class Proofs {
 

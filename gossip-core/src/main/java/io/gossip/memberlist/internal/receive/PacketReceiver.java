@@ -43,6 +43,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Unlike in memberlist, everything that follows a ping for another node is dropped: the packet is for a node that
  * had this address before, and its updates may belong to another cluster.
+ *
+ * <p>The return address in a ping is used only if it is that member's known address. Otherwise an attacker could use a
+ * small ping to direct a large ack at a third party.
  */
 public final class PacketReceiver implements PacketFraming.Sink {
 

@@ -17,6 +17,10 @@ import java.util.Map;
  *
  * <p>A node normally receives about 30 packets a second. The default limit is far higher because 10,000 nodes behind
  * one NAT gateway may answer a query at once.
+ *
+ * <p>Packets beyond the limit are dropped before they are decrypted. An attacker who floods a node from a member's
+ * forged address can thus make the node drop that member's real packets for a while. Probes then use helpers and TCP.
+ * Preventing this attack takes a firewall.
  */
 public final class SourceLimit {
 

@@ -37,6 +37,8 @@ import org.jspecify.annotations.Nullable;
  *   <li>Packets that members answer leave in slices. The event loop reads the answers to one slice before it sends the next, or they would
  *       overflow the receive buffer of the operating system.
  * </ul>
+ *
+ * <p>A wrong suspicion also reaches all callers at once, so the refutation takes the same way.
  */
 public final class DirectSender {
 

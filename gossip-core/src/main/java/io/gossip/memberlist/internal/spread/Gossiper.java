@@ -32,6 +32,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>While a packet of the last round has neither been sent nor failed, there is no further round. Otherwise a blocked
  * network would use up the limited number of transmissions.
+ *
+ * <p>Sending at once has a price: at ten updates a second, it takes two thirds more packets than waiting does.
  */
 public final class Gossiper {
 

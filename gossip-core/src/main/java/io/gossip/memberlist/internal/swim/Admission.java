@@ -17,6 +17,8 @@ import org.jspecify.annotations.Nullable;
  * <p>The application is only asked about new information. A node that merely refutes a suspicion is accepted without
  * asking, so that a slow application cannot cause it to be declared dead. Gossip about a node opens only one question
  * at a time; each push/pull opens another one.
+ *
+ * <p>No member is declared dead while the application has yet to decide about its announcement.
  */
 public final class Admission {
 

@@ -20,6 +20,14 @@ import java.util.function.Consumer;
  * <p>A host that was suspended or cut off still lists members that have left long ago. The others have forgotten those members, so an
  * incarnation cannot tell which state is the older one. In memberlist the members come back to life everywhere. Here a node that only the
  * other state lists must answer before it becomes a member, and a member that only this node lists must answer to stay one.
+ *
+ * <p>A member that only this node lists, and that does not answer, is suspected with the shortest timeout, because no
+ * other node can confirm the suspicion. A member that is learned from a state is listed one round trip later than in
+ * memberlist.
+ *
+ * <p>Gossip about a new member is accepted at once, because a ping would slow every join. A node without this rule,
+ * such as a Go node, accepts an outdated state unchecked and gossips its entries. So it can still bring a departed
+ * member back into the lists, where the member fails within seconds.
  */
 public final class Hearsay {
 

@@ -14,6 +14,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Chooses the members that ping a target for this node. Random ones are of no use to a node that a firewall separates
  * from most members, so those that helped last are asked again. At least one is random, so that the choice keeps changing.
+ *
+ * <p>Thanks to its helpers, a member stays alive for a caller that cannot reach it. The load balancer must then avoid
+ * the member by its failed calls.
  */
 public final class Helpers {
 

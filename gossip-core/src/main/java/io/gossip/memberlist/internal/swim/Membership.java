@@ -44,6 +44,9 @@ import org.slf4j.LoggerFactory;
  *                                  LEFT or DEAD &lt;----------------------+
  *                                             dead, not older
  * </pre>
+ *
+ * <p>Unlike in memberlist, an accusation against a node that is already gone is remembered, so that a delayed
+ * announcement cannot bring the node back.
  */
 public final class Membership {
 

@@ -33,6 +33,9 @@ import org.slf4j.LoggerFactory;
 /**
  * What this node says about itself: it announces itself, refutes what others claim about it, withdraws and leaves (protocol reference,
  * sections 7.3 and 7.6). Only this class increases the node's incarnation.
+ *
+ * <p>A refutation is queued under this node's name, like all other news, so that the latest news about the node
+ * replaces the earlier news. memberlist queues it under the node's address.
  */
 public final class OwnState {
 

@@ -25,6 +25,8 @@ import java.util.List;
  *
  * <p>The question is asked one probe timeout before the suspicion ends. A push/pull would answer it too, but would cost
  * a cluster of 1,000 members 80 MB for each death.
+ *
+ * <p>The price of the question is that a member is declared dead up to half a second later.
  */
 public final class SecondOpinion {
 

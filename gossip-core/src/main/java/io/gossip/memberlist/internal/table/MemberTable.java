@@ -19,6 +19,10 @@ import org.jspecify.annotations.Nullable;
  * All known nodes, by name and in a random order (protocol reference, section 7.1).
  *
  * <p>Nodes that are gone remain for a while, so that outdated messages about them are recognised.
+ *
+ * <p>A node that has left remains for two push/pull intervals, whereas memberlist forgets it as soon as a dead one. To
+ * a member that missed the leave, the node's end would otherwise look like a failure. A random choice finds enough
+ * members if they exist, so that a probe does not lack helpers; memberlist may find too few.
  */
 @SuppressWarnings("EnumOrdinal") // only as the index of the counters
 public final class MemberTable {

@@ -15,6 +15,9 @@ import java.net.InetAddress;
  * that far.
  *
  * <p>A counter that starts from the clock in seconds reaches that range in 2097.
+ *
+ * <p>Go nodes believe a forged accusation at the highest incarnation for about a minute. If the victim is a Go node, it
+ * adopts the huge incarnation. Java nodes that have forgotten the victim then do not accept it again until it restarts.
  */
 public final class Plausibility {
 

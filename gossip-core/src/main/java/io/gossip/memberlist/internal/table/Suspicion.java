@@ -21,6 +21,9 @@ import java.util.List;
  *
  * <p>A member is always asked before the end ({@code SecondOpinion}): a confirmation that arrives late does not end the
  * timeout before there was time for an answer.
+ *
+ * <p>The expected number of confirmations depends on the live nodes, and not on all known nodes as in memberlist. If
+ * one of three members has left, a crashed member is therefore declared dead after 6 s instead of 13 s.
  */
 public final class Suspicion {
 

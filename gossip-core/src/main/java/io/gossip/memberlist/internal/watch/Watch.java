@@ -37,6 +37,13 @@ import org.jspecify.annotations.Nullable;
  * <p>When a proxy restarts, all callers of a member doubt it at once, and their TLS handshakes would keep it from
  * answering for seconds. So in a large cluster the first new connection is only a {@linkplain WatchStream#knock knock},
  * and the callers spread all further ones over time.
+ *
+ * <p>The kernel closes the connections of a killed process within milliseconds. With a large heap it takes longer,
+ * because the kernel first frees the memory. To notice a kill as quickly by probes, each caller would have to send a
+ * hundred packets a second to each member that it calls.
+ *
+ * <p>Until the new connection is open, the caller learns of a kill from its calls and from probes. If a proxy refuses
+ * connections while it restarts, callers avoid the member until the member has answered their ping.
  */
 final class Watch implements WatchStream.Listener {
 

@@ -19,6 +19,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Describes the new pages of a version by what they share with the pages of another one, the base (serf protocol reference, section 3.13).
  * That lets a small change fit into a packet, however large its pages are. It knows nothing about their content.
+ *
+ * <p>A packet is cheaper than a stream, which costs each member a handshake.
  */
 final class PageDeltas {
 

@@ -16,6 +16,9 @@ import org.jspecify.annotations.Nullable;
  * <p>The members that pass attachments on form a ring. Read from the owner onwards, it is a tree, level by level. No member builds or repairs
  * it. Members that disagree on who is alive still agree on the order, so a parent is closer to the owner than its child, and no request goes
  * in a circle.
+ *
+ * <p>If its parent does not answer, a member asks a random member instead of the owner. The owner would otherwise get
+ * the requests of all descendants of a dead member at once.
  */
 final class RelayTree {
 

@@ -47,6 +47,11 @@ import org.slf4j.LoggerFactory;
  *
  *       memberlist: joined makes every status ALIVE
  * </pre>
+ *
+ * <p>Three rules differ from Go's. A leave takes effect even if a push/pull has already brought its Lamport time, or
+ * the member's end would look like a failure. A later Lamport time in a push/pull does not make a leaving member alive
+ * again, because the time may be that of an earlier node with the same name. In a cluster of two, the target of a
+ * forced leave is told about it, so that a live member can refute the leave.
  */
 public final class MemberLifecycle implements EventDelegate {
 

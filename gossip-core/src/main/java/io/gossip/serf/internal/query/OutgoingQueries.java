@@ -25,7 +25,13 @@ import java.util.random.RandomGenerator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Sends the queries of this node, and its answers to those of other nodes (serf protocol reference, sections 8.1 to 8.5). */
+/**
+ * Sends the queries of this node, and its answers to those of other nodes (serf protocol reference, sections 8.1 to 8.5).
+ *
+ * <p>A query for at most 256 members goes straight to them, because gossip picks its receivers at random and would
+ * rarely hit a few members of a large cluster. The query is gossiped as well, so that it reaches the members that miss
+ * the packet.
+ */
 public final class OutgoingQueries {
 
     private static final Logger log = LoggerFactory.getLogger(OutgoingQueries.class);
