@@ -44,7 +44,7 @@ import javax.net.ssl.X509ExtendedKeyManager;
 import javax.net.ssl.X509ExtendedTrustManager;
 
 /**
- * The rules of the architecture for ArchUnit: the layers and the bans of {@code docs/architecture.md}.
+ * The rules of the architecture for ArchUnit: the layers and the bans of {@code docs/design/architecture.md}.
  *
  * <p>A node is simulated byte for byte as it runs, so protocol code may reach no thread, lock, socket, clock or random
  * source except those it is handed. {@link ArchitectureTest} applies the rules, and {@link ArchitectureRulesBiteTest}

@@ -23,10 +23,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
-/** Compares the limits on input in {@code docs/architecture.md} with the code. */
+/** Compares the limits on input in {@code docs/design/input.md} with the code. */
 class LimitsDocumentationTest {
 
-    private static final Path PAGE = Path.of("../docs/architecture.md");
+    private static final Path PAGE = Path.of("../docs/design/input.md");
 
     private static final Pattern ROW = Pattern.compile("\\| `(\\w+\\.\\w+)` \\| ([\\d,]+(?: s)?) \\| .*");
 

@@ -25,9 +25,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /**
- * Prints the figures for the tables of ways in docs/architecture.md. Each row runs a scenario with the same seeds twice: with the whole
- * engine, and with one {@link Way} switched off. The name of this class keeps it out of all builds; that page has the command.
- * {@code -Dways=HEARSAY|ABSENCE} selects rows by a regular expression.
+ * Prints the figures for the tables of ways in docs/design/news-and-failures.md. Each row runs a scenario with the same seeds
+ * twice: with the whole engine, and with one {@link Way} switched off. The name of this class keeps it out of all builds; that page has
+ * the command. {@code -Dways=HEARSAY|ABSENCE} selects rows by a regular expression.
  */
 class WaysTable {
 
