@@ -21,55 +21,65 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * Settings of the gossip node, read and checked once at start. All have usable defaults.
  *
  * <p>Blanks and quotes around a value are removed, because {@code .properties} files and files with environment
- * variables keep them. An empty value means the default, except for the label, the key, the keyring file and the
- * SSL bundle:
- * {@linkplain PropertyRules validation} rejects them if they are empty. Otherwise an unset variable would start the
- * node in another cluster or without encryption.
+ * variables keep them. An empty value means the default, except for the label, the key, the keyring file and the SSL
+ * bundle: {@linkplain PropertyRules validation} rejects them if they are empty. Otherwise an unset variable would start
+ * the node in another cluster or without encryption.
  *
- * @param enabled Whether to run a gossip node in this application.
- * @param nodeName Name of this node, unique in the cluster. By default host name, address and port.
- * @param bindAddress IP address to listen on, for UDP and TCP. By default loopback, or all interfaces if a seed is on
- *     another machine.
- * @param bindPort Port to listen on, for UDP and TCP; 0 means any free port. By default 7946, or the next free port.
- * @param portFallback Number of further ports to try if the port is taken. By default 0 if a port is set, otherwise no
- *     limit.
- * @param advertiseAddress IP address at which other nodes reach this one, if it differs from the address it listens on
- *     (NAT, containers).
- * @param advertisePort Port at which other nodes reach this one; requires an advertise address. 0 means the port it
- *     listens on.
- * @param seeds Nodes to join, as a comma-separated list of host or host:port. The node keeps trying until they are
- *     members. By default the other nodes on this machine.
- * @param snapshotFile File in which this node remembers its cluster, so that it finds it again after a restart even without
- *     seeds. Each instance needs its own file.
- * @param profile Timeout profile: lan for a local network, wan for slow or lossy links, local for a single machine. Use
- *     the same on all nodes.
+ * @param enabled Whether this application runs a node.
+ * @param nodeName Name of this node, unique in the cluster, up to 255 bytes. By default the host name, address and
+ *     port.
+ * @param bindAddress IP address to listen on; "0.0.0.0" and "::" mean all interfaces. By default loopback, or all
+ *     interfaces if any seed is not a loopback address.
+ * @param bindPort Port to listen on, for UDP and TCP; 0 means any free port. By default "7946", or the next free port.
+ * @param portFallback How many of the following ports to try if the port is taken, from 0 to 1000. By default no limit,
+ *     or 0 if gossip.bind-port is set.
+ * @param advertiseAddress IP address at which other nodes reach this one, for example behind NAT. If it is not set and
+ *     the node listens on all interfaces, the node announces the first of these that exists: the address through which
+ *     it reaches its seeds, a private address, a public address, loopback. By default the address that the node listens
+ *     on.
+ * @param advertisePort Port at which other nodes reach this one; 0 means the port that it listens on. Needs
+ *     gossip.advertise-address.
+ * @param seeds Nodes to join, separated by commas: "host", "host:port", "[ipv6]:port", or the full name of SRV records,
+ *     such as "_gossip._tcp.example.com". A seed without a port has gossip.bind-port, or 7946 if that is 0. With an
+ *     empty list, the node looks for no other node. By default the other nodes on this machine.
+ * @param snapshotFile File in which this node remembers its cluster, so that it finds the cluster after a restart even
+ *     without seeds. Each instance needs its own file.
+ * @param profile Intervals and timeouts of probes and gossip: "lan" for a data centre, "wan" for slow or lossy links,
+ *     or "local" for one machine. Use the same value on all nodes. It is unrelated to Spring's profiles.
  * @param zone Zone of this node, announced as the tag "zone". The load balancer prefers instances in the same zone. By
- *     default the load balancer's zone.
- * @param label Name of the cluster. Nodes with a different label, or none, cannot join. The label is not a secret.
- * @param compression Whether to compress outgoing messages. Incoming messages may always be compressed.
- * @param compressors Compression algorithms for the state of other nodes, the preferred one first: deflate or
- *     zstd. By default deflate.
+ *     default the value of spring.cloud.loadbalancer.zone.
+ * @param label Name of the cluster, up to 255 bytes. Nodes with different labels ignore each other. The label is sent
+ *     in plain text, so it is not a password.
+ * @param compression Whether to compress outgoing messages. The node understands compressed messages either way.
+ * @param compressors Algorithms with which other nodes may compress the member list that they send to this node, the
+ *     preferred one first: "deflate" or "zstd". The latter needs "com.github.luben:zstd-jni" 1.5.7 or later. By default
+ *     "deflate".
  * @param encryption Encryption between nodes.
  * @param ssl Certificates instead of a shared key.
- * @param tags Tags that this node announces to the other nodes. They are added to the metadata of its services.
- * @param leaveTimeout Maximum time to wait at shutdown until other nodes know that this node leaves.
- * @param keepInstancesWhenCutOff Whether to keep the last known instances if most members fall silent at once, because this
- *     node is then probably cut off itself.
- * @param expectedMembers How many members the cluster should have. Alerts and the cluster page compare their number with it;
- *     nodes do not.
+ * @param tags Tags that this node announces, as in gossip.tags.team=red. Callers see them as metadata of its services.
+ *     All tags together may take 512 bytes, so prefer gossip.registration.metadata unless Go nodes must see the values.
+ * @param leaveTimeout How long the shutdown may wait for the other members to learn that this node leaves.
+ * @param keepInstancesWhenCutOff Whether to keep calling the last known instances if most members stop answering at the
+ *     same time, which suggests that this node is cut off.
+ * @param expectedMembers Number of members that the cluster should have, 1 or more. The alerts and the cluster page use
+ *     it; it does not change how the node behaves.
  * @param registration The service that this application offers.
  * @param loadbalancer Calls to other services.
- * @param failFast Whether the start fails if no seed answers. The first node of a cluster cannot start with it.
- * @param allowedNetworks Networks in which members must have their address, such as 10.0.0.0/8 or fd00::/8. By default
- *     any.
- * @param acceptedLabel A second label that this node accepts while the cluster changes its label, or "none" to accept nodes
- *     without a label.
- * @param emergencyFile File that normally does not exist. While it exists, its lists of instances replace those of the cluster,
- *     and it can stop the node.
- * @param readyMembers DNS name that lists the members that are ready, such as a headless service. A starting instance passes
- *     its readiness probe once it is in one cluster with most of them, or there are none. By default it does not wait.
+ * @param failFast Whether the start fails if no other node answers. The first node of a cluster cannot start with this
+ *     setting, so leave it off on at least one seed.
+ * @param allowedNetworks Networks in which a member must have its address, such as "10.0.0.0/8,fd00::/8". Without
+ *     encryption, hosts outside them can still read the member list. By default any network.
+ * @param acceptedLabel A second label that this node accepts while the cluster changes its label. The value "none"
+ *     accepts nodes without a label. By default not set.
+ * @param emergencyFile File that normally does not exist. While it exists, its lists of instances replace those of the
+ *     cluster, and it can stop the node.
+ * @param readyMembers DNS name that lists the members that are ready, such as a headless service. A starting instance
+ *     passes its readiness probe once it is in one cluster with most of them, or if there are none. By default not set,
+ *     and the probe does not wait.
  * @param remote A cluster that this application calls without being a member.
  */
+// IDEs and docs/reference/properties.md show the descriptions of the components, so write them as plain text. That page
+// sets quoted words as code, and takes a last sentence that begins with "By default" for the default.
 @ConfigurationProperties("gossip")
 public record GossipProperties(
         @DefaultValue("true") boolean enabled,
@@ -504,11 +514,12 @@ public record GossipProperties(
     /**
      * A cluster that this application calls without being a member, for instance from a laptop.
      *
-     * @param urls Agents that export the cluster, as a comma-separated list of https URLs. With them, the node stays on this
-     *     machine, and ignores the settings with which it would join others.
-     * @param password Password of the export.
-     * @param sslBundle SSL bundle with the truststore for the agents' certificates, and with a client certificate if they need
-     *     one. By default the truststore of the JVM.
+     * @param urls HTTPS URLs of the agents through which this application calls a cluster without being a member,
+     *     separated by commas. The node then stays on this machine, and ignores the settings with which it would join
+     *     other machines.
+     * @param password Password of the agents' export.
+     * @param sslBundle SSL bundle with the truststore for the agents' certificates, and with a client certificate if
+     *     the agents need one. By default the JVM's truststore.
      */
     public record Remote(
             @DefaultValue List<String> urls,
@@ -546,13 +557,14 @@ public record GossipProperties(
     /**
      * Encryption between nodes, enabled by a key.
      *
-     * @param key Encryption key of the cluster, base64 of 16, 24 or 32 random bytes. Use the same key on all nodes.
-     * @param keyringFile File with the keys of the cluster, instead of a single key. The format is that of a Go serf
-     *     agent.
-     * @param verifyIncoming Whether to reject unencrypted messages. Set it to false only while you move a running
-     *     cluster to encryption.
-     * @param verifyOutgoing Whether to encrypt outgoing messages. Set it to false only while you move a running cluster
-     *     to encryption.
+     * @param key Key for AES-GCM: base64 of 16, 24 or 32 random bytes. Nodes with a different key, or none, are
+     *     rejected.
+     * @param keyringFile File of keys to use instead of gossip.encryption.key, in the format of Go's "serf" agent: a
+     *     JSON array of base64 keys. The first key encrypts, and all of them decrypt.
+     * @param verifyIncoming Whether to reject unencrypted messages. Set it to "false" while you encrypt a running
+     *     cluster.
+     * @param verifyOutgoing Whether to encrypt outgoing messages. Set it to "false" in the first step of encrypting a
+     *     running cluster; gossip.encryption.verify-incoming must then be "false" too.
      */
     public record Encryption(
             @Nullable String key,
@@ -584,12 +596,12 @@ public record GossipProperties(
     /**
      * Certificates of the nodes, which then need no shared key.
      *
-     * @param bundle SSL bundle with the certificate of this node and the authority of the cluster. All nodes need a
-     *     certificate of that authority.
-     * @param names What the names in certificates mean. With verified, a node can only use a name, and offer services, that
-     *     its certificate covers. First use proven on all nodes of a running cluster.
-     * @param quic Whether to use QUIC with members that do so, too, so that the cluster only needs its UDP port. Requires
-     *     io.netty:netty-codec-native-quic.
+     * @param bundle SSL bundle with this node's keystore, and with a truststore that has the authority of the cluster.
+     * @param names Whether a node's certificate must cover its name and its services: "ignored", "proven" (the node
+     *     signs its own announcements) or "verified" (it also checks those of other nodes). In a running cluster, first
+     *     set "proven" on all nodes.
+     * @param quic Whether to use QUIC with the members that use it too, so that the cluster needs no TCP. Needs
+     *     certificates and "io.netty:netty-codec-native-quic".
      */
     public record Ssl(
             @Nullable String bundle,
@@ -611,22 +623,27 @@ public record GossipProperties(
     /**
      * The service that this application offers.
      *
-     * @param enabled Whether to offer this application as a service. If false, it only finds other services.
-     * @param serviceName Name of the service; case does not matter. By default the name of the application.
-     * @param instanceId Id of this instance, unique in the cluster. By default the name of the node.
-     * @param host Host name or IP address at which callers reach this application. By default the address of the node,
-     *     or server.address if set.
-     * @param port Port at which callers reach this application. By default the port of its web server, or else of its
-     *     gRPC server.
-     * @param secure Whether callers use HTTPS. By default true if the web server has a certificate.
-     * @param metadata Metadata of the service.
-     * @param drainDelay How long to accept requests at shutdown after the node has announced its leave.
-     * @param initialStatus Initial status of the service: UP, or OUT_OF_SERVICE until an operator changes it.
-     * @param health Health group that must be UP, or else callers prefer other instances. Also all, for all health
-     *     indicators, or none.
-     * @param reportErrors Whether to tell callers when several calls in a row have ended in a server error.
-     * @param warmUp How long the share of calls grows after the service is first offered; 0 means the full share at once.
-     * @param hintedOnly Whether to take only calls whose hint asks for this instance. Requires the metadata "hint".
+     * @param enabled Whether this application offers a service. It can call other services either way.
+     * @param serviceName Name of the service; case does not matter. By default the value of spring.application.name.
+     * @param instanceId Id of this instance, unique in the cluster. By default the node's name.
+     * @param host Host name or IP address at which callers reach this application. By default the node's address, or
+     *     server.address if that is set.
+     * @param port Port at which callers reach this application. An application without a server offers no service
+     *     unless this is set. By default the web server's port, even for a WAR file in Tomcat; without a web server,
+     *     the gRPC server's port.
+     * @param secure Whether callers use HTTPS. By default "true" if server.ssl has a certificate.
+     * @param metadata Metadata of the service, up to 16 KB, as in gossip.registration.metadata.version=2. The keys
+     *     "service", "service.*", "port", "host", "secure" and "id" are reserved.
+     * @param drainDelay How long the servers still accept requests at shutdown, after the node has announced its leave.
+     * @param initialStatus Status of the service at the start: "UP", or "OUT_OF_SERVICE" until an operator sets "UP".
+     * @param health Health group that must be "UP" or "UNKNOWN", or else callers prefer other instances. The value
+     *     "all" checks the overall health, and "none" checks nothing. The group "readiness" is not checked unless you
+     *     set its "include" or "exclude", under management.endpoint.health.group.readiness.
+     * @param reportErrors Whether to report a series of server errors, so that each caller avoids this instance after
+     *     one failed call instead of five.
+     * @param warmUp Time in which a new instance's share of the calls grows from a tenth to its full share.
+     * @param hintedOnly Whether this instance is a canary, which takes just the calls that ask for it with a hint.
+     *     Needs the metadata "hint".
      */
     public record Registration(
             @DefaultValue("true") boolean enabled,
@@ -765,21 +782,23 @@ public record GossipProperties(
     /**
      * Calls to other services whose instances Spring Cloud LoadBalancer or gRPC chooses.
      *
-     * @param avoidSuspected Whether to avoid instances that the cluster suspects of having failed, while enough others
-     *     remain.
-     * @param learnFromCalls Whether to avoid an instance after it has refused a connection from this application, or
-     *     its process has ended. To notice that, the node keeps an idle connection to each member that is called.
-     * @param retryRefused Whether to send a call to another instance if the chosen one refuses connections. A call
-     *     that is not idempotent is still sent only once.
-     * @param avoidSick Whether to avoid instances whose calls fail, hang or are much slower than those of the others.
+     * @param avoidSuspected Whether to avoid instances whose nodes are suspected of having failed, unless most
+     *     instances of the service are suspected.
+     * @param learnFromCalls Whether to avoid an instance that refuses connections, or whose process has ended. To
+     *     notice the end of a process, the node keeps an idle connection to each member that the application calls.
+     * @param retryRefused Whether to send a call to another instance if the chosen one refuses the connection. A call
+     *     that is not idempotent is still sent at most once.
+     * @param avoidSick Whether to avoid instances whose calls fail, hang or are much slower than those of the other
+     *     instances. Needs gossip.loadbalancer.learn-from-calls.
      * @param useWeights Whether the metadata "weight" of an instance determines its share of the calls.
-     * @param avoidSickExcept Names of the services whose instances are not avoided for failing, hanging or slow calls.
-     * @param zoneOverload How many calls an instance may get so that calls stay in their zone, as a multiple of the
-     *     average, such as 1.25. Further calls go to other zones. By default calls stay while their zone has an instance.
-     * @param keyHeaders For each name of a service, the header or gRPC metadata with the key of a call. Calls with the same
-     *     key go to the same instance.
-     * @param fallbacks For each name of a service, another service that gets its calls while it has no usable instance,
-     *     such as one that an agent imports from another cluster.
+     * @param avoidSickExcept Services to which gossip.loadbalancer.avoid-sick does not apply, separated by commas; case
+     *     does not matter.
+     * @param zoneOverload Highest load that the preference for the caller's zone may put on an instance, as a multiple
+     *     of the average load: 1 or more, such as 1.25. Further calls go to other zones. By default no limit.
+     * @param keyHeaders For each service, the header or gRPC metadata with the key of a call, as in
+     *     gossip.loadbalancer.key-headers.inventory=X-Product. Calls with the same key go to the same instance.
+     * @param fallbacks For each service, another service that gets its calls while it has no usable instance, as in
+     *     gossip.loadbalancer.fallbacks.billing=billing-west.
      */
     public record Loadbalancer(
             @DefaultValue("true") boolean avoidSuspected,
