@@ -1,5 +1,5 @@
 /**
- * Reports a node's metrics to Micrometer, if the application has it; {@code docs/operations.md} lists all meters. Start at {@link
+ * Reports a node's metrics to Micrometer, if the application has it; {@code docs/reference/meters.md} lists all meters. Start at {@link
  * io.gossip.micrometer.MicrometerMetrics}.
  */
 @NullMarked

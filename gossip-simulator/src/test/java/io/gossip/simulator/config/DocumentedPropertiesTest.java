@@ -14,9 +14,12 @@ import org.junit.jupiter.api.Test;
 /** Every property below {@code gossip} has an effect on simulated nodes, or is known to have none. */
 class DocumentedPropertiesTest {
 
-    private static final Path DOCUMENT = Path.of("..", "docs", "configuration.md");
+    private static final Path DOCUMENT = Path.of("..", "docs", "reference", "properties.md");
     private static final Path MANUAL = Path.of("..", "docs", "simulator.md");
-    private static final Pattern ROW = Pattern.compile("^\\| `(gossip\\.[a-z.-]+)` +\\|", Pattern.MULTILINE);
+
+    /** The properties of the agent do not apply to simulated nodes. */
+    private static final Pattern ROW =
+            Pattern.compile("^\\| `(gossip\\.(?!agent\\.)[a-z.-]+)` +\\|", Pattern.MULTILINE);
 
     @Test
     void everyDocumentedPropertyIsKnownAndNoOther() throws IOException {
