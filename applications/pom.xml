@@ -35,6 +35,7 @@
         <module>spring-boot-4.0</module>
         <module>swap</module>
         <module>testing</module>
+        <module>tutorial</module>
         <module>war</module>
         <module>web</module>
     </modules>
