@@ -2,7 +2,6 @@ package io.gossip;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.junit.jupiter.api.Test;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -12,6 +11,7 @@ import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -50,7 +50,10 @@ class ManualLinksTest {
 
     static List<Path> pages() throws IOException {
         try (Stream<Path> docs = Files.walk(Path.of("../docs"))) {
-            return Stream.concat(Stream.of(Path.of("../README.md"), Path.of("../CONTRIBUTING.md"), Path.of("../SECURITY.md")), docs)
+            return Stream.concat(
+                            Stream.of(
+                                    Path.of("../README.md"), Path.of("../CONTRIBUTING.md"), Path.of("../SECURITY.md")),
+                            docs)
                     .filter(file -> file.toString().endsWith(".md"))
                     .toList();
         }
@@ -63,7 +66,8 @@ class ManualLinksTest {
                 .results()
                 .map(heading -> heading.group(1).toLowerCase(Locale.ROOT))
                 .map(heading -> heading.replaceAll("(?U)[^\\w\\- ]", "").replace(' ', '-'));
-        return Stream.concat(derived, ANCHOR.matcher(text).results().map(anchor -> anchor.group(1))).toList();
+        return Stream.concat(derived, ANCHOR.matcher(text).results().map(anchor -> anchor.group(1)))
+                .toList();
     }
 
     private static String textOf(Path page) throws IOException {
