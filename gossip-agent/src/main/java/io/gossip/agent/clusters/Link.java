@@ -54,7 +54,6 @@ final class Link {
 
         void startIfDue() {
             if (!running && nanoTime.getAsLong() - dueNanos >= 0) {
-                running = true;
                 executor.execute(() -> {
                     try {
                         run();
@@ -64,6 +63,7 @@ final class Link {
                         }
                     }
                 });
+                running = true; // not before, because the executor may be unable to start a thread
             }
         }
 

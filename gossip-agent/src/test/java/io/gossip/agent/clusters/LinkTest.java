@@ -2,6 +2,7 @@ package io.gossip.agent.clusters;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.gossip.discovery.internal.ProxiedInstance;
 import io.gossip.spring.boot.internal.export.Exporters;
@@ -35,6 +36,7 @@ class LinkTest {
     private long nanos = Long.MAX_VALUE - 1;
     private int failures;
     private int leftOut;
+    private boolean lacksThreads;
 
     private final Link link = new Link(
             ExportReaderTest.WEST,
@@ -52,7 +54,7 @@ class LinkTest {
                 }
             },
             new ExportReader(ExportReaderTest.WEST, Room.ALL, (service, reason) -> leftOut++),
-            tasks::add,
+            this::execute,
             () -> failures++,
             () -> nanos);
 
@@ -315,6 +317,27 @@ class LinkTest {
 
         nanos += Link.STALE_AFTER.toNanos();
         assertThat(live()).isEmpty();
+    }
+
+    @Test
+    void asksAgainAfterItCouldNotStartAThread() {
+        answers.put(1, whole("x"));
+        passSeconds(1);
+        lacksThreads = true;
+        assertThatThrownBy(() -> passSeconds(2)).isInstanceOf(OutOfMemoryError.class);
+        lacksThreads = false;
+        asked.clear();
+
+        passSeconds(2);
+
+        assertThat(asked).contains("1 waits");
+    }
+
+    private void execute(Runnable task) {
+        if (lacksThreads) {
+            throw new OutOfMemoryError("unable to create native thread");
+        }
+        tasks.add(task);
     }
 
     private void passSeconds(int seconds) {
