@@ -179,22 +179,26 @@ final class UnknownProperties {
         return name.toString().replaceAll("[^a-z0-9]", "");
     }
 
-    /** The Levenshtein distance: the number of characters to add, remove or replace. */
+    /** The number of typing errors: characters to add, remove or replace, and neighbours to swap. */
     private static int distance(String one, String other) {
-        int[] previous = new int[other.length() + 1];
-        for (int j = 0; j <= other.length(); j++) {
-            previous[j] = j;
-        }
-        for (int i = 1; i <= one.length(); i++) {
-            int[] current = new int[other.length() + 1];
-            current[0] = i;
-            for (int j = 1; j <= other.length(); j++) {
-                int replaced = previous[j - 1] + (one.charAt(i - 1) == other.charAt(j - 1) ? 0 : 1);
-                current[j] = Math.min(replaced, 1 + Math.min(previous[j], current[j - 1]));
+        int[][] errors = new int[one.length() + 1][other.length() + 1];
+        for (int i = 0; i <= one.length(); i++) {
+            for (int j = 0; j <= other.length(); j++) {
+                if (i == 0 || j == 0) {
+                    errors[i][j] = i + j;
+                    continue;
+                }
+                int replaced = errors[i - 1][j - 1] + (one.charAt(i - 1) == other.charAt(j - 1) ? 0 : 1);
+                errors[i][j] = Math.min(replaced, 1 + Math.min(errors[i - 1][j], errors[i][j - 1]));
+                if (i > 1
+                        && j > 1
+                        && one.charAt(i - 1) == other.charAt(j - 2)
+                        && one.charAt(i - 2) == other.charAt(j - 1)) {
+                    errors[i][j] = Math.min(errors[i][j], 1 + errors[i - 2][j - 2]);
+                }
             }
-            previous = current;
         }
-        return previous[other.length()];
+        return errors[one.length()][other.length()];
     }
 
     /**

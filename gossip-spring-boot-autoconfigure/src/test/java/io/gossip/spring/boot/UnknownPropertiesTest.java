@@ -22,6 +22,8 @@ class UnknownPropertiesTest {
     @CsvSource({
         "gossip.seed, gossip.seeds",
         "gossip.seed[0], gossip.seeds",
+        "gossip.lable, gossip.label",
+        "gossip.zoen, gossip.zone",
         "gossip.advertised-address, gossip.advertise-address",
         "gossip.registration.metadat.version, gossip.registration.metadata",
         "gossip.registraton.host, gossip.registration.host",
