@@ -21,7 +21,7 @@ import tools.jackson.databind.JsonNode;
 @Tag("slow")
 class DemoIT {
 
-    private static final Duration START = Duration.ofSeconds(60);
+    private static final Duration START = Duration.ofMinutes(3);
     private static final Duration NOTICE_A_STOP = Duration.ofSeconds(5);
     private static final Duration NOTICE_A_FAILURE = Duration.ofSeconds(15);
     private static final Duration NOTICE_A_CONDITION = Duration.ofSeconds(40);

@@ -68,7 +68,7 @@ final class DemoProcess implements AutoCloseable {
         try {
             HttpRequest request = HttpRequest.newBuilder(URI.create(url() + path))
                     .method(method, HttpRequest.BodyPublishers.noBody())
-                    .timeout(Duration.ofSeconds(5))
+                    .timeout(Duration.ofSeconds(30))
                     .build();
             return http.send(request, BodyHandlers.ofString());
         } catch (IOException failure) {

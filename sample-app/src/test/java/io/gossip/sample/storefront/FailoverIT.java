@@ -75,6 +75,9 @@ class FailoverIT {
 
     @Test
     void retriesOnAnotherInstanceAfterATimeout() throws Exception {
+        // The first answer loads many classes, which can take longer than the read timeout.
+        offer();
+
         // Round robin sends one of two successive calls to the unresponsive instance first.
         List<JsonNode> offers = List.of(offer(), offer());
 
