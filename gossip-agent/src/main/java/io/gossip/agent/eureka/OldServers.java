@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
@@ -65,6 +66,9 @@ final class OldServers implements AutoCloseable {
 
     /** Only used by the forwarding thread. */
     private final Map<Key, Requests> unsent = new HashMap<>();
+
+    /** The latest request for the status of an instance that waits for the forwarding thread. */
+    private final Map<Key, Object> queued = new ConcurrentHashMap<>();
 
     private final Complaints complaints = new Complaints(log);
     private volatile Consumer<Instance> overridden = copy -> {};
@@ -173,7 +177,7 @@ final class OldServers implements AutoCloseable {
                 .distinct()
                 .toList()) {
             if (listed.getOrDefault(key, Status.UNKNOWN) != overrides.getOrDefault(key, Status.UNKNOWN)) {
-                changedCopy(key).ifPresent(overridden);
+                changedCopy(key).ifPresent(this::takeOver);
             }
         }
     }
@@ -210,15 +214,34 @@ final class OldServers implements AutoCloseable {
      * @param rest what follows the instance's id in the URL
      */
     void repeat(String method, Key key, String rest) {
-        forward(
-                rest.startsWith("/status")
-                        ? () -> override(method, key, rest)
-                        : () -> {
-                            if (rest.isEmpty()) {
-                                unsent.remove(key);
-                            }
-                            servers.send(method, path(key) + rest, NOTHING);
-                        });
+        if (!rest.startsWith("/status")) {
+            forward(() -> {
+                if (rest.isEmpty()) {
+                    unsent.remove(key);
+                }
+                servers.send(method, path(key) + rest, NOTHING);
+            });
+            return;
+        }
+        Object request = new Object();
+        queued.put(key, request);
+        boolean accepted = forward(() -> {
+            try {
+                override(method, key, rest);
+            } finally {
+                queued.remove(key, request);
+            }
+        });
+        if (!accepted) {
+            queued.remove(key, request);
+        }
+    }
+
+    /** An operator's request that is still on its way to the servers will replace the override there, and must not be undone here. */
+    private void takeOver(Instance copy) {
+        if (!queued.containsKey(copy.key()) && !unsent.containsKey(copy.key())) {
+            overridden.accept(copy);
+        }
     }
 
     /** No renewal makes up for a lost override, so the last request for an instance is kept until it gets through. */
@@ -252,7 +275,7 @@ final class OldServers implements AutoCloseable {
         Optional<Instance> changed =
                 instance.override() == Status.UNKNOWN ? Optional.empty() : changedCopy(instance.key());
         if (changed.isPresent()) {
-            overridden.accept(changed.get());
+            takeOver(changed.get());
             return;
         }
         ObjectNode tree = Format.JSON.tree(instance.withMetadata(Map.of(MARK, "true")));
@@ -265,7 +288,7 @@ final class OldServers implements AutoCloseable {
         if (instance.override() == Status.UNKNOWN
                 && !unsent.containsKey(instance.key())
                 && overrides.remove(instance.key()) != null) {
-            changedCopy(instance.key()).ifPresent(overridden);
+            changedCopy(instance.key()).ifPresent(this::takeOver);
         }
     }
 
@@ -277,14 +300,17 @@ final class OldServers implements AutoCloseable {
         void send() throws IOException;
     }
 
-    private void forward(Requests requests) {
+    /** Returns whether the requests will be attempted. */
+    private boolean forward(Requests requests) {
         if (servers.isEmpty()) {
-            return;
+            return false;
         }
         try {
             forwarding.execute(() -> attempt(requests));
+            return true;
         } catch (RejectedExecutionException e) {
             complaints.warn("forward", "Cannot pass a request on to the Eureka servers: too many are waiting");
+            return false;
         }
     }
 

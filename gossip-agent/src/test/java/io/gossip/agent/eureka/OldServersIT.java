@@ -16,6 +16,7 @@ import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
@@ -38,6 +39,7 @@ class OldServersIT {
     private int markers;
     private volatile @Nullable String oldList;
     private volatile boolean losesChanges;
+    private final AtomicReference<Runnable> atNextLookAtTheInstance = new AtomicReference<>(() -> {});
 
     @BeforeEach
     void start() throws Exception {
@@ -61,6 +63,9 @@ class OldServersIT {
     private void pass(HttpExchange exchange) throws IOException {
         String path = exchange.getRequestURI().toString().substring(1);
         try (exchange) {
+            if (exchange.getRequestMethod().equals("GET") && path.endsWith("/one")) {
+                atNextLookAtTheInstance.getAndSet(() -> {}).run();
+            }
             if (losesChanges && path.contains("/status")) {
                 exchange.sendResponseHeaders(500, -1);
                 return;
@@ -122,6 +127,18 @@ class OldServersIT {
         oldList = before;
         repeat("PUT", "OUT_OF_SERVICE");
         assertThat(takenOver).isEmpty();
+    }
+
+    @Test
+    void anOverrideThatIsEndedAtTheAgentWhileItLooksAtTheServersDoesNotComeBack() throws Exception {
+        atNextLookAtTheInstance.set(() -> servers.repeat("DELETE", KEY, "/status?value=UP"));
+        server.send("PUT", STATUS + "?value=OUT_OF_SERVICE");
+
+        settle();
+        settle();
+
+        assertThat(takenOver).isEmpty();
+        assertThat(server.get("apps/billing/one").findValuesAsString("status")).containsExactly("UP");
     }
 
     @Test
