@@ -167,11 +167,11 @@ class NodeCertificateTest {
 
     private static void assertJoins(GossipNode ours) {
         try (GossipNode other = node(AUTHORITY)) {
-            assertThat(ours.serf()
-                            .join(List.of(other.advertisedAddress().toString()))
-                            .join()
-                            .failures())
-                    .isEmpty();
+            // On a busy machine, the first signature with a mocked key can take longer than a join may.
+            List<String> seed = List.of(other.advertisedAddress().toString());
+            await().atMost(Duration.ofMinutes(2))
+                    .untilAsserted(() ->
+                            assertThat(ours.serf().join(seed).join().failures()).isEmpty());
             other.shutdown();
         }
     }

@@ -80,7 +80,7 @@ enum Difference {
             return at.status("PUT", path() + "/status?value=ASLEEP");
         }
     },
-    SIZE("a name has more than 512 characters, or an instance exceeds the [limits](#limits)", "204 204", "400 413") {
+    SIZE("a name has more than 512 characters, or an instance exceeds the limits below", "204 204", "400 413") {
         @Override
         Object example(Endpoint at) {
             ObjectNode large = instance(name());
