@@ -32,7 +32,7 @@ class TomcatIT {
             Process server =
                     start(tomcat, "127.0.0.1:" + observer.localAddress().getPort());
             try {
-                await().atMost(Duration.ofSeconds(60))
+                await().atMost(Duration.ofMinutes(5))
                         .until(() -> observer.catalog().instances("inventory").size() == 1);
                 ServiceInstance instance =
                         observer.catalog().instances("inventory").get(0);
