@@ -47,7 +47,10 @@ class TcpBesideQuicIT {
 
     @Test
     void probeLearnsThatTheHostRefusesConnections() {
-        GossipNode node = nodes.start(quic("node"));
+        // The first failed probe gives the reason. On a busy machine, it needs more than a second to notice the
+        // refusal.
+        GossipNode node =
+                nodes.start(quic("node").memberlist(settings -> settings.probeInterval(Duration.ofSeconds(3))));
         GossipNode member =
                 nodes.start(quic("member").seeds(node.advertisedAddress().toString()));
         await().atMost(SOON).until(() -> node.serf().member("member").isPresent());

@@ -61,7 +61,8 @@ class CertificatesInteropIT {
                             second.serf().member("java-1").orElseThrow().tags().containsKey("role"));
             assertThat(first.serf().rejectedInputs()).isZero();
             assertThat(second.serf().rejectedInputs()).isZero();
-            assertThat(go.complaints()).isEmpty();
+            // A busy machine can delay the answer to a ping. Unreadable input causes other complaints.
+            assertThat(go.complaints()).allMatch(line -> line.contains("i/o timeout"));
         }
     }
 

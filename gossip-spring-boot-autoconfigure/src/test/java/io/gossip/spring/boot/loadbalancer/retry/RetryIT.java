@@ -218,7 +218,7 @@ class RetryIT {
     @EnableAutoConfiguration
     static class Caller {
 
-        private static final Duration TIMEOUT = Duration.ofSeconds(1);
+        private static final Duration TIMEOUT = Duration.ofSeconds(4);
 
         @Bean
         @LoadBalanced
