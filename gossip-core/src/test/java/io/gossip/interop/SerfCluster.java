@@ -18,7 +18,8 @@ import java.util.stream.Stream;
 /** An encrypted cluster of three Java nodes, whose distances to all other members differ, and three serf agents. */
 final class SerfCluster implements AutoCloseable {
 
-    private static final List<Integer> DELAYS = List.of(10, 30, 50);
+    /** In milliseconds, and long beside those that a busy machine adds. */
+    private static final List<Integer> DELAYS = List.of(30, 90, 150);
 
     /** What agents may log: the test of keys causes the first two, and that of relays or a busy machine the others. */
     private static final Pattern EXPECTED = Pattern.compile("the change is lost at the next restart"

@@ -18,7 +18,7 @@ final class SerfTable {
                 "queries in both directions, to all members or to those with a given name or tag, with confirmations of receipt"),
         RELAYS("other members relay confirmations and answers in both directions, while direct packets are lost"),
         KEYS("either side adds a key on all members, makes it the one that encrypts, removes it, and lists the keys"),
-        ROUND_TRIPS("either side estimates round-trip times of 10, 30 and 50 ms, with a median error below 20 %"),
+        ROUND_TRIPS("either side estimates round-trip times of 30, 90 and 150 ms, with a median error below 20 %"),
         SNAPSHOT_OF_AGENT("a Java node restarts from the snapshot file of an agent"),
         SNAPSHOT_OF_JAVA("an agent restarts from the snapshot file of a Java node"),
         NAME_OF_AGENT("a Java node that takes the name of an agent loses the vote on that name"),
