@@ -53,6 +53,30 @@ class EmergencyFileTest {
         assertThat(file.status()).isNull();
     }
 
+    /** A list that the agent has saved and an operator has edited. CONTRIBUTING.md lists the stored formats. */
+    @Test
+    void readsVersion1() throws IOException {
+        Files.copy(Path.of("src/test/resources/formats/emergency-1.json"), path);
+
+        file.read();
+
+        assertThat(file.stopsNode()).isTrue();
+        assertThat(lists.current().replacing()).containsOnlyKeys("billing", "shipping");
+        assertThat(listed())
+                .containsExactlyInAnyOrder(
+                        new ServiceInstance("web3", "billing", "10.0.0.7", 8080, false, Map.of("zone", "a"), ""),
+                        new ServiceInstance("10.0.0.8:8080", "billing", "10.0.0.8", 8080, false, Map.of(), ""));
+        assertThat(lists.current().replacing().get("shipping"))
+                .containsExactly(new ServiceInstance(
+                        "shipping.internal:8443",
+                        "shipping",
+                        "shipping.internal",
+                        8443,
+                        true,
+                        Map.of("gRPC_port", "9090"),
+                        ""));
+    }
+
     @Test
     void itsListsOutlastItJustIfItHasStoppedTheNode() throws IOException {
         write(STOPPED.replace("stopped", "running"));

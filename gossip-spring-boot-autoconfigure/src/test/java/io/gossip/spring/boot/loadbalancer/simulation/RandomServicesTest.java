@@ -29,7 +29,7 @@ class RandomServicesTest {
     /** The seeds from 0 to this have figures of the release. */
     private static final int RECORDED = 1_000;
 
-    /** The safeguards can mistake a service's ordinary errors for harm, and then stop avoiding. The release missed one in three. */
+    /** The safeguards can mistake a service's ordinary errors for harm, and then stop avoiding. The release misses one in ten. */
     private static final int MISSES_ONE_IN = 6;
 
     private static final long FIRST = Long.getLong("services.first", 0);
