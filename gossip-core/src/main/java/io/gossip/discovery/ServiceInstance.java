@@ -1,5 +1,6 @@
 package io.gossip.discovery;
 
+import io.gossip.internal.Secrets;
 import io.gossip.runtime.Printable;
 import java.util.Collections;
 import java.util.List;
@@ -90,7 +91,8 @@ public record ServiceInstance(
         return "ServiceInstance[instanceId=" + Printable.of(instanceId) + ", service=" + Printable.of(service)
                 + ", host="
                 + Printable.of(host) + ", port=" + port + ", secure=" + secure + ", metadata="
-                + Printable.of(metadata.toString()) + ", member=" + Printable.of(member) + ", suspected=" + suspected
+                + Printable.of(Secrets.mask(metadata).toString()) + ", member=" + Printable.of(member) + ", suspected="
+                + suspected
                 + "]";
     }
 }

@@ -1,6 +1,7 @@
 package io.gossip.discovery;
 
 import io.gossip.discovery.internal.ServiceHost;
+import io.gossip.internal.Secrets;
 import io.gossip.runtime.ConfigurationException;
 import io.gossip.runtime.Settings;
 import io.gossip.wire.Address;
@@ -44,5 +45,12 @@ public record ServiceRegistration(
             host = parsed;
         }
         metadata = Collections.unmodifiableMap(new TreeMap<>(metadata));
+    }
+
+    /** Masks metadata that looks secret. */
+    @Override
+    public String toString() {
+        return "ServiceRegistration[service=" + service + ", port=" + port + ", secure=" + secure + ", host=" + host
+                + ", metadata=" + Secrets.mask(metadata) + "]";
     }
 }

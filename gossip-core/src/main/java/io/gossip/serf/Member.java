@@ -1,5 +1,6 @@
 package io.gossip.serf;
 
+import io.gossip.internal.Secrets;
 import io.gossip.runtime.Printable;
 import io.gossip.wire.Address;
 import io.gossip.wire.Versions;
@@ -84,7 +85,8 @@ public record Member(
     /** All fields, with name and tags escaped for logs. */
     @Override
     public String toString() {
-        return "Member[name=" + Printable.of(name) + ", address=" + address + ", tags=" + Printable.of(tags.toString())
+        return "Member[name=" + Printable.of(name) + ", address=" + address + ", tags="
+                + Printable.of(Secrets.mask(tags).toString())
                 + ", status=" + status + ", versions=" + versions + ", incarnation=" + incarnation
                 + ", suspected=" + suspected + ", since=" + cause.since() + ", reason=" + cause.reason()
                 + ", reportedBy=" + Printable.of(cause.reportedBy().toString()) + "]";

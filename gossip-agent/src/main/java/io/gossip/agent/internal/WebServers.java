@@ -13,6 +13,7 @@ public final class WebServers {
     public static WebServer start(ServletWebServerFactory factory, String name, Servlet servlet) {
         WebServer web = factory.getWebServer(
                 context -> context.addServlet(name, servlet).addMapping("/"));
+        PlainErrorReport.install(web);
         try {
             web.start();
             return web;

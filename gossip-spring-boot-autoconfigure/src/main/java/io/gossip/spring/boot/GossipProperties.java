@@ -2,6 +2,7 @@ package io.gossip.spring.boot;
 
 import io.gossip.CertifiedNames;
 import io.gossip.Profile;
+import io.gossip.internal.Secrets;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -506,7 +507,13 @@ public record GossipProperties(
 
     /** Keeps quotes, which may be part of the text. */
     private static Map<String, String> stripped(Map<String, String> values) {
-        Map<String, String> clean = new LinkedHashMap<>(values);
+        // The records print their maps.
+        Map<String, String> clean = new LinkedHashMap<>(values) {
+            @Override
+            public String toString() {
+                return Secrets.mask(this).toString();
+            }
+        };
         clean.replaceAll((name, value) -> value.strip());
         return clean;
     }

@@ -4,6 +4,7 @@ import io.gossip.coordinate.Coordinate;
 import io.gossip.discovery.MemberLog;
 import io.gossip.discovery.ServiceCatalog;
 import io.gossip.discovery.ServiceInstance;
+import io.gossip.internal.Secrets;
 import io.gossip.keyring.KeyText;
 import io.gossip.keyring.LocalKeys;
 import io.gossip.memberlist.Warning;
@@ -163,7 +164,7 @@ public final class GossipEndpoint {
                 (instance.secure() ? "https://" : "http://") + Address.text(instance.host(), instance.port()),
                 instance.metadata().get("zone"),
                 state,
-                instance.metadata());
+                Secrets.mask(instance.metadata()));
     }
 
     /** Null for this node itself, and if it has not been measured yet. */
@@ -190,7 +191,7 @@ public final class GossipEndpoint {
                 member.address().toString(),
                 text(member.status()),
                 member.incarnation(),
-                member.tags(),
+                Secrets.mask(member.tags()),
                 member.suspected(),
                 member.cause().since(),
                 text(member.cause().reason()),
@@ -255,7 +256,7 @@ public final class GossipEndpoint {
      * @param uri its address
      * @param zone its zone; null if it has none
      * @param state {@code up}, {@code suspected}, {@code leaving} or {@code failed}
-     * @param metadata its metadata, sorted by key
+     * @param metadata its metadata, sorted by key; values that look secret are masked
      */
     public record InstanceDescriptor(
             String id, String member, String uri, @Nullable String zone, String state, Map<String, String> metadata) {}
@@ -404,7 +405,7 @@ public final class GossipEndpoint {
      * @param address its gossip address
      * @param state {@code alive}, {@code leaving}, {@code left} or {@code failed}
      * @param incarnation number that the member raises with each announcement and refutation
-     * @param tags its tags, sorted by key
+     * @param tags its tags, sorted by key; values that look secret are masked
      * @param suspected whether callers avoid it, because it does not answer or refuses connections
      * @param since when this node learned that it is in this state
      * @param reason why it is in this state: a {@link Cause.Reason} in lower case

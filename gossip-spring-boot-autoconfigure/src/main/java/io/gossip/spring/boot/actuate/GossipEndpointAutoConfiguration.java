@@ -2,6 +2,7 @@ package io.gossip.spring.boot.actuate;
 
 import io.gossip.GossipNode;
 import io.gossip.discovery.internal.ProxiedInstances;
+import io.gossip.internal.Secrets;
 import io.gossip.runtime.Subscription;
 import io.gossip.serf.Serf;
 import io.gossip.spring.boot.GossipAutoConfiguration;
@@ -13,7 +14,6 @@ import io.gossip.spring.boot.internal.OverloadedZones;
 import io.gossip.spring.boot.internal.ServiceWeight;
 import io.gossip.spring.boot.registry.ServiceStatus;
 import java.util.List;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.springframework.aot.hint.BindingReflectionHintsRegistrar;
 import org.springframework.aot.hint.RuntimeHints;
@@ -30,13 +30,15 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Conditional;
+import org.springframework.context.annotation.Fallback;
 import org.springframework.context.annotation.ImportRuntimeHints;
 import org.springframework.context.annotation.Lazy;
 import org.springframework.core.env.Environment;
+import org.springframework.util.StringUtils;
 
 /**
- * The actuator endpoints {@code gossip}, {@code gossippage} and {@code gossiptargets}, and a function that hides the
- * encryption key in all endpoints.
+ * The actuator endpoints {@code gossip}, {@code gossippage} and {@code gossiptargets}, and a function that hides
+ * Gossip's secrets in all endpoints.
  *
  * <p>A heap dump still contains the key.
  */
@@ -57,8 +59,6 @@ public final class GossipEndpointAutoConfiguration {
             hints.resources().registerPattern(BuildCommit.FILE);
         }
     }
-
-    private static final Pattern PUNCTUATION = Pattern.compile("[^A-Za-z]");
 
     @Bean
     @ConditionalOnAvailableEndpoint
@@ -119,38 +119,42 @@ public final class GossipEndpointAutoConfiguration {
     }
 
     @Bean
+    @Fallback
     @ConditionalOnBean(GossipOperations.class)
     OperationInvokerAdvisor gossipOperationFields() {
         return GossipOperations.refusingIgnoredFields();
     }
 
     /**
-     * Hides the key, and the password of a remote cluster, even if the endpoints may show values: both properties and variables with its name, and any value
-     * that contains it, such as the variable it was taken from, a command line or a JSON text.
+     * Masks our properties that look secret, even if the endpoints may show values. Also hides any value that contains
+     * the key or the password of a remote cluster, such as the variable it was taken from, a command line or a JSON text.
      */
     @Bean
+    @Fallback
     SanitizingFunction gossipKeySanitizingFunction(GossipProperties properties) {
         String secret = properties.encryption().key();
         String password = properties.remote().password();
-        return data -> isNameOfASecret(data.getKey())
-                        || contains(data.getValue(), secret)
-                        || contains(data.getValue(), password)
-                ? data.withSanitizedValue()
-                : data;
+        return data -> {
+            Object value = data.getValue();
+            if (value == null) {
+                return data;
+            }
+            String text = value.toString();
+            if (contains(text, secret) || contains(text, password)) {
+                return data.withSanitizedValue();
+            }
+            String shown = StringUtils.startsWithIgnoreCase(data.getKey(), "gossip")
+                    ? Secrets.mask(data.getKey(), text)
+                    : text;
+            return shown.equals(text) ? data : data.withValue(shown);
+        };
     }
 
     private static AvoidedInstances orNone(ObjectProvider<AvoidedInstances> avoided) {
         return avoided.getIfAvailable(() -> List::of);
     }
 
-    private static boolean isNameOfASecret(String name) {
-        return PUNCTUATION.matcher(name).replaceAll("").matches("(?i)gossip(encryptionkey|remotepassword)");
-    }
-
-    private static boolean contains(@Nullable Object value, @Nullable String secret) {
-        return value != null
-                && secret != null
-                && !secret.isEmpty()
-                && value.toString().contains(secret);
+    private static boolean contains(String text, @Nullable String secret) {
+        return secret != null && !secret.isEmpty() && text.contains(secret);
     }
 }

@@ -2,6 +2,7 @@ package io.gossip.spring.boot.actuate;
 
 import io.gossip.discovery.ServiceInstance;
 import io.gossip.discovery.ServiceRegistration;
+import io.gossip.internal.Secrets;
 import io.gossip.runtime.ConfigurationException;
 import io.gossip.spring.boot.actuate.MonitoredInstances.Monitored;
 import io.gossip.spring.boot.internal.ImportedService;
@@ -75,7 +76,7 @@ final class GossipTargetsEndpoint {
         }
         labels.put(META + "instance", instance.instanceId());
         labels.put(META + "state", monitored.state().name().toLowerCase(Locale.ROOT));
-        instance.metadata()
+        Secrets.mask(instance.metadata())
                 .forEach((key, value) -> labels.putIfAbsent(
                         META + "metadata_" + NOT_IN_A_LABEL_NAME.matcher(key).replaceAll("_"), value));
         return labels;

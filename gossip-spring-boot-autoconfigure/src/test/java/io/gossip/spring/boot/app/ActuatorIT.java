@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.gossip.discovery.ServiceCatalog;
+import io.gossip.spring.boot.GossipProperties;
 import io.gossip.testing.FreePorts;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -11,6 +12,7 @@ import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.springframework.cloud.client.discovery.DiscoveryClient;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.MediaType;
@@ -37,6 +39,8 @@ class ActuatorIT {
                 "--gossip.zone=z1",
                 "--gossip.encryption.key=${cluster.key}",
                 "--cluster.key=" + KEY,
+                "--gossip.registration.metadata.user.password=hunter2",
+                "--gossip.tags.db=postgres://ann:hunter2@db",
                 "--json={\"secret\": \"" + KEY + "\"}",
                 "--management.endpoint.env.show-values=always",
                 "--management.endpoint.configprops.show-values=always",
@@ -89,6 +93,25 @@ class ActuatorIT {
                 "/conditions")) {
             assertThat(get(endpoint).getBody()).as(endpoint).doesNotContain(KEY.substring(0, 8));
         }
+    }
+
+    @Test
+    void noEndpointShowsThePasswordsInMetadataButCallersGetThem() {
+        for (String endpoint :
+                List.of("/gossip", "/gossip/a", "/gossippage/state", "/gossiptargets", "/env", "/configprops")) {
+            assertThat(get(endpoint).getBody())
+                    .as(endpoint)
+                    .contains("postgres://ann:******@db")
+                    .doesNotContain("hunter2");
+        }
+        assertThat(application.getBean(GossipProperties.class).toString()).doesNotContain("hunter2");
+        assertThat(application
+                        .getBean(DiscoveryClient.class)
+                        .getInstances("inventory")
+                        .get(0)
+                        .getMetadata())
+                .containsEntry("user.password", "hunter2")
+                .containsEntry("db", "postgres://ann:hunter2@db");
     }
 
     @Test

@@ -1,0 +1,75 @@
+package io.gossip.internal;
+
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/**
+ * Masks the values of tags and metadata that look secret, wherever they are shown to people. Spring Cloud Config and
+ * Spring Boot Admin put passwords there. What programs consume keeps the values.
+ */
+public final class Secrets {
+
+    private static final String MASK = "******";
+
+    /**
+     * The names that Spring Boot's actuator takes for credentials, and other words for a password. A dot may follow, as in
+     * the tag {@code password.admin} of a member's second service.
+     */
+    private static final Pattern NAME =
+            Pattern.compile("(?i)(password|passwd|passphrase|pwd|secret|key|token)(\\.|$)|credentials");
+
+    private static final Pattern AFTER_SCHEME = Pattern.compile("(?<=://)");
+
+    /** Reaches to the last {@code @}, because people do not escape their passwords. */
+    private static final Pattern USER_AND_PASSWORD = Pattern.compile("(?s)^([^/:]*:).*@");
+
+    /** As in the query of a URL, and in the settings of a JDBC URL. */
+    private static final Pattern PARAMETER = Pattern.compile("([?&;]([\\w.-]+)=)[^&;]*");
+
+    private Secrets() {}
+
+    /**
+     * Masks each value, as {@link #mask(String, String)} does.
+     *
+     * @param values tags or metadata
+     * @return an unmodifiable copy, in the same order
+     */
+    public static Map<String, String> mask(Map<String, String> values) {
+        Map<String, String> shown = new LinkedHashMap<>();
+        values.forEach((name, value) -> shown.put(name, mask(name, value)));
+        return Collections.unmodifiableMap(shown);
+    }
+
+    /**
+     * Prepares a value for display.
+     *
+     * @param name the name of a tag or a property, or a key of the metadata
+     * @param value its value
+     * @return a mask if the name looks secret, and otherwise the value without the passwords of its URLs
+     */
+    public static String mask(String name, String value) {
+        if (NAME.matcher(name).find()) {
+            return MASK;
+        }
+        String[] parts = AFTER_SCHEME.split(value, 2);
+        return parts.length < 2
+                ? value
+                : parts[0]
+                        + AFTER_SCHEME
+                                .splitAsStream(parts[1])
+                                .map(Secrets::maskUrl)
+                                .collect(Collectors.joining());
+    }
+
+    private static String maskUrl(String afterScheme) {
+        String url = USER_AND_PASSWORD.matcher(afterScheme).replaceFirst("$1" + MASK + "@");
+        return PARAMETER
+                .matcher(url)
+                .replaceAll(parameter -> Matcher.quoteReplacement(
+                        NAME.matcher(parameter.group(2)).find() ? parameter.group(1) + MASK : parameter.group()));
+    }
+}
