@@ -60,7 +60,8 @@ import org.springframework.beans.factory.ObjectProvider;
  *
  * <p>{@link Serf} is the view of the member: it can send events to the application, ask it questions and answer its own.
  *
- * <p>Not thread-safe.
+ * <p>Tests that run in parallel in one context take turns: {@link #add} waits until the test that has added members has
+ * ended. The other tests of that context see those members meanwhile. Within one test, use one thread at a time.
  */
 public final class VirtualMembers implements AutoCloseable {
 
@@ -73,9 +74,14 @@ public final class VirtualMembers implements AutoCloseable {
      *
      * @param settings those of the application's node; the members have the same label, keys and timeouts
      * @param listeners calls the listeners of the application's node
+     * @param owner the thread that has added the first member
      */
     private record Cluster(
-            RunningNetwork network, MemberlistConfig settings, Dispatcher listeners, Map<Serf, Environment> members) {}
+            RunningNetwork network,
+            MemberlistConfig settings,
+            Dispatcher listeners,
+            Map<Serf, Environment> members,
+            Thread owner) {}
 
     private final GossipNode node;
     private final ObjectProvider<GossipEventPublisher> events;
@@ -228,18 +234,27 @@ public final class VirtualMembers implements AutoCloseable {
                 .orElseThrow(() -> new IllegalArgumentException("this member was not added in this test"));
     }
 
-    /** Removes all members. From then on the application's node sees only itself. */
+    /** Removes all members, unless a parallel test has added them. From then on the application's node sees only itself. */
     @Override
-    public void close() {
+    public synchronized void close() {
         Cluster closing = cluster;
-        if (closing != null) {
+        if (closing != null && !RunningTests.runsAnother(closing.owner)) {
             cluster = null;
+            notifyAll();
             node.disconnect();
             closing.network.close();
         }
     }
 
-    private Cluster cluster() {
+    private synchronized Cluster cluster() {
+        try {
+            while (cluster != null && RunningTests.runsAnother(cluster.owner)) {
+                wait();
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new IllegalStateException("Interrupted while a parallel test was using the virtual members", e);
+        }
         if (cluster == null) {
             if (node.isConnected()) {
                 throw new IllegalStateException(
@@ -249,7 +264,8 @@ public final class VirtualMembers implements AutoCloseable {
             node.runIn(settings -> {
                 Address address = Objects.requireNonNull(settings.advertisedAddress());
                 Environment own = network.open(settings.name(), address);
-                cluster = new Cluster(network, settings, own.dispatcher(), new LinkedHashMap<>());
+                cluster =
+                        new Cluster(network, settings, own.dispatcher(), new LinkedHashMap<>(), Thread.currentThread());
                 return own;
             });
         }

@@ -8,12 +8,21 @@ import org.springframework.test.context.TestExecutionListener;
 final class VirtualMembersRemover implements TestExecutionListener {
 
     @Override
+    public void beforeTestMethod(TestContext test) {
+        RunningTests.begin();
+    }
+
+    @Override
     public void afterTestMethod(TestContext test) {
-        if (test.hasApplicationContext()
-                && test.getApplicationContext() instanceof ConfigurableApplicationContext context
-                && context.getBeanFactory().getSingleton(GossipContextCustomizerFactory.MEMBERS)
-                        instanceof VirtualMembers members) {
-            members.close();
+        try {
+            if (test.hasApplicationContext()
+                    && test.getApplicationContext() instanceof ConfigurableApplicationContext context
+                    && context.getBeanFactory().getSingleton(GossipContextCustomizerFactory.MEMBERS)
+                            instanceof VirtualMembers members) {
+                members.close();
+            }
+        } finally {
+            RunningTests.end();
         }
     }
 }
