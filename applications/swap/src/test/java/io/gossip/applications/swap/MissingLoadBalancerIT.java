@@ -3,6 +3,7 @@ package io.gossip.applications.swap;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.net.URI;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -18,8 +19,13 @@ import org.springframework.cloud.gateway.route.builder.RouteLocatorBuilder;
 import org.springframework.cloud.openfeign.EnableFeignClients;
 import org.springframework.cloud.openfeign.FeignClient;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Import;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.client.RestClient;
+import org.springframework.web.client.support.RestClientHttpServiceGroupConfigurer;
+import org.springframework.web.service.annotation.GetExchange;
+import org.springframework.web.service.annotation.HttpExchange;
+import org.springframework.web.service.registry.ImportHttpServices;
 
 /** Eureka's and Consul's starters bring the load balancer. An application that has lost it with them is told so. */
 @ExtendWith(OutputCaptureExtension.class)
@@ -84,6 +90,43 @@ class MissingLoadBalancerIT {
         Runnable caller(LoadBalancerClient balancer) {
             return () -> balancer.choose("stock");
         }
+    }
+
+    @EnableAutoConfiguration
+    @ImportHttpServices(group = "stock", types = RelativeService.class)
+    @ImportHttpServices(group = "withBaseUrl", types = RelativeService.class)
+    @ImportHttpServices(
+            group = "absolute",
+            types = {AbsoluteService.class, AnyHostService.class})
+    static class Groups {}
+
+    static class GroupsInCode {
+
+        @Bean
+        RestClientHttpServiceGroupConfigurer baseUrls() {
+            return groups -> groups.forEachClient((group, client) -> client.baseUrl("http://localhost:1"));
+        }
+    }
+
+    @Import({Groups.class, GroupsInCode.class})
+    static class ConfiguredGroups {}
+
+    interface RelativeService {
+
+        @GetExchange("/")
+        String count();
+    }
+
+    @HttpExchange("http://localhost:1")
+    interface AbsoluteService extends RelativeService {}
+
+    interface AnyHostService {
+
+        @GetExchange
+        String count(URI where);
+
+        @GetExchange("http://localhost:1/")
+        String count();
     }
 
     @FeignClient("stock")
@@ -183,6 +226,25 @@ class MissingLoadBalancerIT {
                 .asString()
                 .contains("the @LoadBalanced bean 'balanced'", "the Feign client 'stock'")
                 .doesNotContain("fixed", "configured", "served");
+    }
+
+    @Test
+    void httpServiceGroupsWithoutAHostAreListed(CapturedOutput output) {
+        run(Groups.class, NO_SERVER, "spring.http.serviceclient.withBaseUrl.base-url=http://localhost:1");
+
+        assertThat(warnings(output))
+                .singleElement()
+                .asString()
+                .contains("the HTTP service group 'stock'")
+                .doesNotContain("withBaseUrl", "absolute");
+    }
+
+    @Test
+    void httpServiceGroupsThatMayGetTheirHostInCodeGetAHintButNoWarning(CapturedOutput output) {
+        run(ConfiguredGroups.class, NO_SERVER);
+
+        assertThat(output).contains("the HTTP service group 'stock'");
+        assertThat(warnings(output)).isEmpty();
     }
 
     @Test

@@ -1,5 +1,9 @@
 package io.gossip.spring.boot.discovery;
 
+import static io.gossip.spring.boot.internal.BeanTypes.hasBean;
+
+import java.lang.reflect.AnnotatedElement;
+import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -13,6 +17,7 @@ import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingClass;
+import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 import org.springframework.cloud.client.loadbalancer.LoadBalanced;
@@ -24,10 +29,15 @@ import org.springframework.cloud.openfeign.FeignClient;
 import org.springframework.context.ApplicationListener;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.EnumerablePropertySource;
 import org.springframework.core.env.PropertySource;
 import org.springframework.util.ClassUtils;
+import org.springframework.web.service.annotation.HttpExchange;
+import org.springframework.web.service.registry.HttpServiceGroupConfigurer;
+import org.springframework.web.service.registry.HttpServiceProxyRegistry;
+import org.springframework.web.util.UriBuilderFactory;
 
 /**
  * Warns if the application calls services by name, but has no load balancer. Eureka's and Consul's starters bring one,
@@ -50,6 +60,7 @@ final class MissingLoadBalancer implements SmartInitializingSingleton {
     private static final String LOCATOR = "spring.cloud.gateway.server.webflux.discovery.locator.enabled";
     private static final String SERVLET_GATEWAY =
             "org.springframework.cloud.gateway.server.mvc.config.GatewayMvcProperties";
+    private static final String HTTP_SERVICES = "org.springframework.web.service.registry.HttpServiceProxyRegistry";
 
     private final ListableBeanFactory beans;
     private final ConfigurableEnvironment environment;
@@ -65,10 +76,20 @@ final class MissingLoadBalancer implements SmartInitializingSingleton {
         try {
             List<String> callers = new ArrayList<>(properties());
             callers.addAll(clients());
+            // What the application sets up in code cannot be inspected.
+            List<String> perhaps = new ArrayList<>();
+            if (hasBean(beans, HTTP_SERVICES)) {
+                new HttpServiceGroups().addWithoutBaseUrl(callers, perhaps);
+            }
+            if (hasBean(beans, SERVLET_GATEWAY)) {
+                perhaps.add("routes with the filter lb()");
+            }
             warn(callers);
-            // The routes of this gateway are functions, which cannot be inspected.
-            if (callers.isEmpty() && hasBean(SERVLET_GATEWAY)) {
-                log.info("Routes with the filter lb() need a load balancer, and there is none. {}", REMEDY);
+            if (callers.isEmpty() && !perhaps.isEmpty() && !hasOwnBalancer()) {
+                log.info(
+                        "There is no load balancer. If {} should call the cluster's services by name, one is needed. {}",
+                        String.join(" or ", perhaps),
+                        REMEDY);
             }
         } catch (RuntimeException | LinkageError e) {
             log.debug("Cannot tell whether the application needs a load balancer", e); // no reason to fail the start
@@ -85,16 +106,7 @@ final class MissingLoadBalancer implements SmartInitializingSingleton {
     }
 
     private boolean hasOwnBalancer() {
-        return hasBean(LoadBalancerClient.class) || hasBean(ReactiveLoadBalancer.Factory.class);
-    }
-
-    private boolean hasBean(String type) {
-        ClassLoader loader = getClass().getClassLoader();
-        return ClassUtils.isPresent(type, loader) && hasBean(ClassUtils.resolveClassName(type, loader));
-    }
-
-    private boolean hasBean(Class<?> type) {
-        return beans.getBeanNamesForType(type, true, false).length > 0;
+        return hasBean(beans, LoadBalancerClient.class) || hasBean(beans, ReactiveLoadBalancer.Factory.class);
     }
 
     /** Routes of a gateway and base URLs of HTTP service clients. Their values may hold passwords. */
@@ -118,6 +130,12 @@ final class MissingLoadBalancer implements SmartInitializingSingleton {
     private boolean isBalanced(String property) {
         String value = environment.resolvePlaceholders("${" + property + "}");
         return value.startsWith(SCHEME) && value.contains("://");
+    }
+
+    private boolean isSet(String property) {
+        return Binder.get(environment)
+                .bind(ConfigurationPropertyName.adapt(property, '.'), Bindable.of(String.class))
+                .isBound();
     }
 
     private List<String> clients() {
@@ -148,10 +166,40 @@ final class MissingLoadBalancer implements SmartInitializingSingleton {
             }
             String id =
                     environment.resolvePlaceholders(client.contextId().isEmpty() ? client.name() : client.contextId());
-            var url = ConfigurationPropertyName.adapt("spring.cloud.openfeign.client.config." + id + ".url", '.');
-            if (!Binder.get(environment).bind(url.toString(), String.class).isBound()) {
+            if (!isSet("spring.cloud.openfeign.client.config." + id + ".url")) {
                 found.add("the Feign client '" + id + "'");
             }
+        }
+    }
+
+    /** Spring Cloud lets a group without a base URL call the service with the group's name. Spring Web is optional. */
+    private final class HttpServiceGroups {
+
+        void addWithoutBaseUrl(List<String> certain, List<String> perhaps) {
+            HttpServiceProxyRegistry groups = beans.getBean(HttpServiceProxyRegistry.class);
+            boolean configuredInCode = beans.getBeansOfType(HttpServiceGroupConfigurer.class).values().stream()
+                    .anyMatch(configurer -> !configurer.getClass().getName().startsWith("org.springframework."));
+            for (String group : new TreeSet<>(groups.getGroupNames())) {
+                if (!isSet("spring.http.serviceclient." + group + ".base-url")
+                        && !groups.getClientTypesInGroup(group).stream().allMatch(this::namesItsHost)) {
+                    (configuredInCode ? perhaps : certain).add("the HTTP service group '" + group + "'");
+                }
+            }
+        }
+
+        private boolean namesItsHost(Class<?> client) {
+            return hasAbsoluteUrl(client)
+                    || Stream.of(client.getMethods())
+                            .filter(method -> AnnotatedElementUtils.hasAnnotation(method, HttpExchange.class))
+                            .allMatch(method -> hasAbsoluteUrl(method)
+                                    || Stream.of(method.getParameterTypes())
+                                            .anyMatch(type -> type == URI.class || type == UriBuilderFactory.class));
+        }
+
+        private boolean hasAbsoluteUrl(AnnotatedElement element) {
+            HttpExchange exchange = AnnotatedElementUtils.findMergedAnnotation(element, HttpExchange.class);
+            return exchange != null
+                    && environment.resolvePlaceholders(exchange.url()).contains("://");
         }
     }
 
