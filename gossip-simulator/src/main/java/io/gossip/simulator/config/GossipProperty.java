@@ -50,6 +50,7 @@ record GossipProperty(String name, Kind kind, boolean isUsed) {
             ignored("gossip.remote.password", Kind.VALUE),
             ignored("gossip.remote.ssl-bundle", Kind.VALUE),
             ignored("gossip.expected-members", Kind.VALUE),
+            ignored("gossip.upper-case-service-ids", Kind.VALUE),
             ignored("gossip.leave-timeout", Kind.VALUE),
             ignored("gossip.keep-instances-when-cut-off", Kind.VALUE),
             ignored("gossip.loadbalancer.avoid-suspected", Kind.VALUE),

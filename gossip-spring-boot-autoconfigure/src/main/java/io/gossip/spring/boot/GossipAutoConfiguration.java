@@ -15,8 +15,10 @@ import io.gossip.spring.boot.internal.GatedReadiness;
 import io.gossip.spring.boot.internal.MisspelledProperties;
 import io.gossip.spring.boot.internal.NodeKeeper;
 import io.gossip.spring.boot.internal.SpareLists;
+import io.gossip.spring.boot.internal.SpringTests;
 import io.gossip.spring.boot.internal.export.RemoteExport;
 import io.gossip.spring.boot.internal.export.RemoteLists;
+import io.gossip.spring.boot.internal.migration.OldProperties;
 import io.gossip.transport.AddressLookup;
 import io.gossip.transport.TransportFactory;
 import io.gossip.wire.CodecFactory;
@@ -47,6 +49,7 @@ import org.springframework.cloud.commons.util.InetUtils;
 import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Fallback;
 import org.springframework.context.annotation.ImportRuntimeHints;
 import org.springframework.context.event.ApplicationEventMulticaster;
 import org.springframework.context.support.AbstractApplicationContext;
@@ -84,6 +87,7 @@ public final class GossipAutoConfiguration {
      * would be created after the properties are bound.
      */
     @Bean
+    @Fallback
     static ConfigurationPropertiesBindHandlerAdvisor gossipLenientValues() {
         return handler -> new LenientValues(new MetadataVariables(handler));
     }
@@ -100,8 +104,11 @@ public final class GossipAutoConfiguration {
     }
 
     @Bean
-    NodeSettings gossipNodeSettings(GossipProperties properties, Environment environment) {
+    NodeSettings gossipNodeSettings(GossipProperties properties, Environment environment, BeanFactory beans) {
         UnknownProperties.check(environment, properties);
+        if (properties.enabled() && !SpringTests.isTest(beans)) { // most tests switch the old registry off
+            OldProperties.check(environment);
+        }
         if (properties.ssl().names() == CertifiedNames.VERIFIED
                 && "true".equalsIgnoreCase(environment.getProperty("spring.cloud.config.discovery.enabled"))) {
             LoggerFactory.getLogger(GossipAutoConfiguration.class)

@@ -2,6 +2,7 @@ package io.gossip.spring.boot;
 
 import io.gossip.keyring.KeyText;
 import io.gossip.runtime.ConfigurationException;
+import io.gossip.spring.boot.internal.migration.MigrationProperties;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -64,6 +65,7 @@ final class UnknownProperties {
 
     private UnknownProperties() {
         collect(ROOT, GossipProperties.class);
+        collect(ROOT, MigrationProperties.class);
     }
 
     /**

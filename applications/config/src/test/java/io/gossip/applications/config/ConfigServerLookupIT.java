@@ -192,6 +192,24 @@ class ConfigServerLookupIT {
     }
 
     @Test
+    void aServerWithAFixedUrlSuppliesTheSeedsTheLabelAndTheKey() throws IOException {
+        String[] shared = {"gossip.label=shared", "gossip.encryption.key=MDEyMzQ1Njc4OWFiY2RlZg=="};
+        ConfigurableApplicationContext server = startServer(and(shared, "gossip.bind-port=0", "gossip.seeds="));
+        Files.write(
+                configuration.resolve("application.properties"),
+                List.of(and(shared, "gossip.seeds=" + address(server))));
+
+        ConfigurableApplicationContext shop = startShop(
+                "gossip.bind-port=0",
+                "spring.cloud.config.discovery.enabled=false",
+                "spring.config.import=configserver:http://localhost:" + port(server));
+
+        await().until(() -> !shop.getBean(DiscoveryClient.class)
+                .getInstances("configserver")
+                .isEmpty());
+    }
+
+    @Test
     void reportsWhyThereIsNoServer() {
         startServer("spring.application.name=settings");
 

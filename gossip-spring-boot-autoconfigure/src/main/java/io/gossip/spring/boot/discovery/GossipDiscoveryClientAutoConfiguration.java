@@ -54,7 +54,8 @@ public final class GossipDiscoveryClientAutoConfiguration {
                                 serf.getObject()::members,
                                 ((CompositeDiscoveryClient) bean).getDiscoveryClients(),
                                 !SpringTests.isTest(beans),
-                                Registries.failoversOf(beans))
+                                Registries.failoversOf(beans),
+                                beans.getBean(ServiceIdSpelling.class))
                         : bean;
             }
         };

@@ -6,13 +6,16 @@ import io.gossip.serf.Serf;
 import io.gossip.spring.boot.GossipAutoConfiguration;
 import io.gossip.spring.boot.internal.SpareLists;
 import io.gossip.spring.boot.internal.export.RemoteLists;
+import io.gossip.spring.boot.internal.migration.MigrationProperties;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
+import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
+import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.cloud.client.ConditionalOnDiscoveryEnabled;
 import org.springframework.cloud.client.discovery.event.HeartbeatEvent;
 import org.springframework.cloud.client.serviceregistry.AutoServiceRegistration;
@@ -20,6 +23,7 @@ import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Import;
+import org.springframework.core.env.Environment;
 
 /**
  * The beans that blocking and reactive discovery clients share, and the events that Spring Cloud expects of discovery.
@@ -28,6 +32,7 @@ import org.springframework.context.annotation.Import;
 @ConditionalOnClass(HeartbeatEvent.class)
 @ConditionalOnDiscoveryEnabled
 @ConditionalOnBean(GossipNode.class)
+@EnableConfigurationProperties(MigrationProperties.class)
 @Import(MissingLoadBalancer.class)
 public final class GossipDiscoveryEventsAutoConfiguration {
 
@@ -41,6 +46,12 @@ public final class GossipDiscoveryEventsAutoConfiguration {
             CompletableFuture<?> join = node.firstJoin(FIRST_JOIN_LIMIT);
             return remote.firstAnswer().isDone() ? join : CompletableFuture.allOf(join, remote.firstAnswer());
         });
+    }
+
+    @Bean
+    ServiceIdSpelling gossipServiceIdSpelling(
+            MigrationProperties properties, ListableBeanFactory beans, Environment environment) {
+        return ServiceIdSpelling.choose(properties.upperCaseServiceIds(), beans, environment);
     }
 
     @Bean

@@ -24,6 +24,7 @@ import org.springframework.cloud.client.discovery.health.DiscoveryClientHealthIn
 import org.springframework.cloud.client.discovery.health.reactive.ReactiveDiscoveryClientHealthIndicator;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Fallback;
 
 /** The {@link ReactiveDiscoveryClient}. Like Spring Cloud Commons, requires {@code WebClient} on the class path. */
 @AutoConfiguration(
@@ -52,12 +53,13 @@ public final class GossipReactiveDiscoveryClientAutoConfiguration {
             @Override
             public Object postProcessBeforeInitialization(Object bean, String name) {
                 return bean.getClass() == ReactiveCompositeDiscoveryClient.class
-                        ? new UnionReactiveDiscoveryClient(
+                        ? new UnionReactiveDiscoveryClient.ReactiveCompositeDiscoveryClient(
                                 members.getObject(),
                                 serf.getObject()::members,
                                 ((ReactiveCompositeDiscoveryClient) bean).getDiscoveryClients(),
                                 !SpringTests.isTest(beans),
-                                Registries.failoversOf(beans))
+                                Registries.failoversOf(beans),
+                                beans.getBean(ServiceIdSpelling.class))
                         : bean;
             }
         };
@@ -73,6 +75,7 @@ public final class GossipReactiveDiscoveryClientAutoConfiguration {
     static class Health {
 
         @Bean
+        @Fallback
         @ConditionalOnMissingBean
         @ConditionalOnDiscoveryHealthIndicatorEnabled
         ReactiveDiscoveryClientHealthIndicator gossipReactiveDiscoveryClientHealthIndicator(

@@ -4,6 +4,7 @@ import io.gossip.internal.ReportTags;
 import io.gossip.spring.boot.internal.SpringCloudWorkarounds;
 import java.net.URI;
 import java.util.HashMap;
+import java.util.Locale;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.springframework.cloud.client.ServiceInstance;
@@ -98,13 +99,17 @@ public final class GossipServiceInstance implements ServiceInstance {
         }
         Map<String, String> all = new HashMap<>(defaults);
         all.putAll(instance.metadata());
-        return new GossipServiceInstance(withMetadata(all));
+        return new GossipServiceInstance(with(instance.service(), all));
     }
 
-    private io.gossip.discovery.ServiceInstance withMetadata(Map<String, String> metadata) {
+    GossipServiceInstance withUpperCaseServiceId() {
+        return new GossipServiceInstance(with(instance.service().toUpperCase(Locale.ROOT), instance.metadata()));
+    }
+
+    private io.gossip.discovery.ServiceInstance with(String service, Map<String, String> metadata) {
         return new io.gossip.discovery.ServiceInstance(
                 instance.instanceId(),
-                instance.service(),
+                service,
                 instance.host(),
                 instance.port(),
                 instance.secure(),
@@ -145,7 +150,7 @@ public final class GossipServiceInstance implements ServiceInstance {
     private io.gossip.discovery.ServiceInstance withoutReports() {
         Map<String, String> metadata = new HashMap<>(instance.metadata());
         metadata.keySet().removeIf(ReportTags.NAMES.asMatchPredicate());
-        return withMetadata(metadata);
+        return with(instance.service(), metadata);
     }
 
     @Override

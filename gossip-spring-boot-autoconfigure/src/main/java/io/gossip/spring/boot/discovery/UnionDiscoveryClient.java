@@ -22,6 +22,7 @@ import org.springframework.cloud.client.discovery.simple.SimpleDiscoveryClient;
 public class UnionDiscoveryClient extends CompositeDiscoveryClient {
 
     private final Registries registries;
+    private final ServiceIdSpelling spelling;
 
     /** Another object in a spy, which copies the fields, and null in a proxy. */
     private final Object original = this;
@@ -31,8 +32,10 @@ public class UnionDiscoveryClient extends CompositeDiscoveryClient {
             Supplier<List<Member>> everyMember,
             List<DiscoveryClient> clients,
             boolean cached,
-            Predicate<String> failsOver) {
+            Predicate<String> failsOver,
+            ServiceIdSpelling spelling) {
         super(clients);
+        this.spelling = spelling;
         this.registries = new Registries(
                 members,
                 everyMember,
@@ -80,7 +83,9 @@ public class UnionDiscoveryClient extends CompositeDiscoveryClient {
     /** Returns a new list, because applications may sort or shuffle it, as other registries' clients allow. */
     @Override
     public List<ServiceInstance> getInstances(String serviceId) {
-        return new ArrayList<>(registries.instances(serviceId));
+        List<ServiceInstance> instances = new ArrayList<>(registries.instances(serviceId));
+        instances.replaceAll(spelling::apply);
+        return instances;
     }
 
     @Override

@@ -10,7 +10,6 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.cloud.client.ServiceInstance;
 import org.springframework.cloud.client.discovery.DiscoveryClient;
 import org.springframework.cloud.client.discovery.ReactiveDiscoveryClient;
-import org.springframework.cloud.client.discovery.composite.reactive.ReactiveCompositeDiscoveryClient;
 import org.springframework.cloud.client.discovery.simple.reactive.SimpleReactiveDiscoveryClient;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
@@ -23,9 +22,11 @@ import reactor.core.scheduler.Schedulers;
  * <p>Not final, because Spring and Mockito may wrap the bean in a subclass.
  */
 @Internal
-public class UnionReactiveDiscoveryClient extends ReactiveCompositeDiscoveryClient {
+public class UnionReactiveDiscoveryClient
+        extends org.springframework.cloud.client.discovery.composite.reactive.ReactiveCompositeDiscoveryClient {
 
     private final Registries registries;
+    private final ServiceIdSpelling spelling;
 
     /** Another object in a spy, which copies the fields, and null in a proxy. */
     private final Object original = this;
@@ -35,8 +36,10 @@ public class UnionReactiveDiscoveryClient extends ReactiveCompositeDiscoveryClie
             Supplier<List<Member>> everyMember,
             List<ReactiveDiscoveryClient> clients,
             boolean cached,
-            Predicate<String> failsOver) {
+            Predicate<String> failsOver,
+            ServiceIdSpelling spelling) {
         super(clients);
+        this.spelling = spelling;
         this.registries = new Registries(members, everyMember, others(clients, cached), failsOver);
     }
 
@@ -82,7 +85,9 @@ public class UnionReactiveDiscoveryClient extends ReactiveCompositeDiscoveryClie
 
     @Override
     public Flux<ServiceInstance> getInstances(String serviceId) {
-        return instances(registries, serviceId).flatMapIterable(instances -> instances);
+        return instances(registries, serviceId)
+                .flatMapIterable(instances -> instances)
+                .map(spelling::apply);
     }
 
     @Override
@@ -109,6 +114,23 @@ public class UnionReactiveDiscoveryClient extends ReactiveCompositeDiscoveryClie
                             .subscribeOn(Schedulers.boundedElastic())
                             .flux();
         });
+    }
+
+    /**
+     * The class of the bean. It has the simple name of the class that it replaces, because a gateway's discovery locator
+     * begins the ids of its routes with that name.
+     */
+    static class ReactiveCompositeDiscoveryClient extends UnionReactiveDiscoveryClient {
+
+        ReactiveCompositeDiscoveryClient(
+                CatalogView members,
+                Supplier<List<Member>> everyMember,
+                List<ReactiveDiscoveryClient> clients,
+                boolean cached,
+                Predicate<String> failsOver,
+                ServiceIdSpelling spelling) {
+            super(members, everyMember, clients, cached, failsOver, spelling);
+        }
     }
 
     /** Blocks, which is safe because {@link OtherRegistry} asks only on threads that may block. */

@@ -33,10 +33,10 @@ class FirstLookupTest {
     private volatile List<Member> members = List.of();
     private final CatalogView view = new CatalogView(new ServiceCatalog(() -> members), new SpareLists(), () -> join);
 
-    private final DiscoveryClient union =
-            new UnionDiscoveryClient(view, () -> members, new ArrayList<>(), true, any -> false);
-    private final ReactiveDiscoveryClient reactiveUnion =
-            new UnionReactiveDiscoveryClient(view, () -> members, new ArrayList<>(), true, any -> false);
+    private final DiscoveryClient union = new UnionDiscoveryClient(
+            view, () -> members, new ArrayList<>(), true, any -> false, ServiceIdSpelling.AS_OFFERED);
+    private final ReactiveDiscoveryClient reactiveUnion = new UnionReactiveDiscoveryClient(
+            view, () -> members, new ArrayList<>(), true, any -> false, ServiceIdSpelling.AS_OFFERED);
 
     @Test
     void blockingClientsWaitForTheJoin() {
@@ -85,7 +85,12 @@ class FirstLookupTest {
         instance.setUri(URI.create("http://127.0.0.1:8080"));
         fixed.setInstances(Map.of("billing", List.of(instance)));
         DiscoveryClient both = new UnionDiscoveryClient(
-                view, () -> members, new ArrayList<>(List.of(new SimpleDiscoveryClient(fixed))), true, any -> false);
+                view,
+                () -> members,
+                new ArrayList<>(List.of(new SimpleDiscoveryClient(fixed))),
+                true,
+                any -> false,
+                ServiceIdSpelling.AS_OFFERED);
 
         assertThat(onANewThread(() -> both.getInstances("billing")))
                 .succeedsWithin(Duration.ofSeconds(10))

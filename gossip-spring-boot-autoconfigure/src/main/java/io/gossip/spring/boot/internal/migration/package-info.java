@@ -1,0 +1,5 @@
+/** Keeps an application that comes from Eureka or Consul working as before, or says what to set. Not API. */
+@NullMarked
+package io.gossip.spring.boot.internal.migration;
+
+import org.jspecify.annotations.NullMarked;
