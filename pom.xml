@@ -210,7 +210,7 @@
                                 <compilerArgs combine.children="append">
                                     <arg>${doclint}</arg>
                                     <!-- These are public only for other packages of ours, so Javadoc need not repeat their signatures. -->
-                                    <arg>-Xdoclint/package:-io.gossip.internal.*,-io.gossip.memberlist.internal,-io.gossip.memberlist.internal.*,-io.gossip.runtime.internal,-io.gossip.serf.internal,-io.gossip.serf.internal.*,-io.gossip.spring.boot.internal,-io.gossip.spring.boot.internal.*,-io.gossip.spring.boot.loadbalancer.internal,-io.gossip.spring.boot.loadbalancer.internal.*</arg>
+                                    <arg>-Xdoclint/package:-io.gossip.internal.*,-io.gossip.memberlist.internal,-io.gossip.memberlist.internal.*,-io.gossip.runtime.internal,-io.gossip.serf.internal,-io.gossip.serf.internal.*,-io.gossip.spring.boot.event.internal,-io.gossip.spring.boot.internal,-io.gossip.spring.boot.internal.*,-io.gossip.spring.boot.loadbalancer.internal,-io.gossip.spring.boot.loadbalancer.internal.*</arg>
                                 </compilerArgs>
                             </configuration>
                         </execution>

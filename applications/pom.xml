@@ -31,6 +31,7 @@
         <module>grpc</module>
         <module>kubernetes</module>
         <module>laptop</module>
+        <module>libraries</module>
         <module>spring-boot-3</module>
         <module>spring-boot-4.0</module>
         <module>swap</module>

@@ -10,6 +10,7 @@ import io.gossip.serf.Serf;
 import io.gossip.spring.boot.event.GossipEventPublisher;
 import io.gossip.spring.boot.event.GossipQueryHandler;
 import io.gossip.spring.boot.event.GossipSubscriptions;
+import io.gossip.spring.boot.event.internal.GossipEventPublisherFactory;
 import io.gossip.spring.boot.internal.EmergencyFile;
 import io.gossip.spring.boot.internal.GatedReadiness;
 import io.gossip.spring.boot.internal.MisspelledProperties;
@@ -98,9 +99,9 @@ public final class GossipAutoConfiguration {
     }
 
     @Bean
-    @ConditionalOnMissingBean
-    GossipEventPublisher gossipEventPublisher(ApplicationEventPublisher publisher) {
-        return new GossipEventPublisher(publisher);
+    @ConditionalOnMissingBean(GossipEventPublisher.class)
+    static GossipEventPublisherFactory gossipEventPublisher(ApplicationEventPublisher publisher) {
+        return new GossipEventPublisherFactory(new GossipEventPublisher(publisher));
     }
 
     @Bean

@@ -10,6 +10,7 @@ import io.gossip.serf.MemberStatus;
 import io.gossip.serf.Serf;
 import io.gossip.serf.SerfConfig;
 import io.gossip.serf.SerfState;
+import io.gossip.spring.boot.event.GossipEventPublisher;
 import io.gossip.spring.boot.event.GossipMemberJoinedEvent;
 import io.gossip.transport.AddressLookup;
 import io.gossip.transport.TransportFactory;
@@ -27,6 +28,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -40,6 +42,7 @@ import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.cloud.commons.util.InetUtils;
 import org.springframework.cloud.commons.util.InetUtilsProperties;
 import org.springframework.context.ApplicationContext;
+import org.springframework.context.PayloadApplicationEvent;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.event.ContextClosedEvent;
@@ -267,6 +270,30 @@ class GossipAutoConfigurationTest {
     }
 
     @Test
+    void aNodeOfTheApplicationPublishesItsEventsThroughTheInjectedPublisher() {
+        List<String> joined = new CopyOnWriteArrayList<>();
+        runner.withUserConfiguration(OwnNode.class)
+                .withInitializer(context -> context.addApplicationListener(event -> {
+                    if (event instanceof PayloadApplicationEvent<?> payload
+                            && payload.getPayload() instanceof GossipMemberJoinedEvent join) {
+                        joined.add(join.member().name());
+                    }
+                }))
+                .run(context -> await().until(() -> joined.contains("mine")));
+    }
+
+    /** Spring Cloud Function would take it for a function of the application. */
+    @Test
+    void thePublisherIsFoundByItsClassAndItsNameButNeverAsAConsumer() {
+        runner.run(context -> {
+            assertThat(context.getBeanNamesForType(Consumer.class)).isEmpty();
+            assertThat(context.getBean(GossipEventPublisher.class))
+                    .isSameAs(context.getBean("gossipEventPublisher"))
+                    .matches(GossipEventPublisher::isRunning);
+        });
+    }
+
+    @Test
     void aCustomizerOverridesProperties() {
         runner.withBean(GossipBuilderCustomizer.class, () -> builder -> builder.name("customized"))
                 .withPropertyValues("gossip.node-name=billing-1")
@@ -360,8 +387,12 @@ class GossipAutoConfigurationTest {
     static class OwnNode {
 
         @Bean(destroyMethod = "close")
-        GossipNode myNode() {
-            return Gossip.builder().bind("127.0.0.1", 0).name("mine").start();
+        GossipNode myNode(GossipEventPublisher events) {
+            return Gossip.builder()
+                    .bind("127.0.0.1", 0)
+                    .name("mine")
+                    .onEvent(events)
+                    .start();
         }
     }
 

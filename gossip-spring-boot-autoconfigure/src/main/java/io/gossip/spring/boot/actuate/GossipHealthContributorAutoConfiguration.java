@@ -13,6 +13,7 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean
 import org.springframework.boot.health.autoconfigure.contributor.ConditionalOnEnabledHealthIndicator;
 import org.springframework.boot.health.contributor.HealthContributor;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Fallback;
 import org.springframework.core.env.Environment;
 
 /** The health indicator {@code gossip}. */
@@ -23,6 +24,7 @@ import org.springframework.core.env.Environment;
 public final class GossipHealthContributorAutoConfiguration {
 
     @Bean
+    @Fallback
     @ConditionalOnMissingBean(name = {"gossipHealthIndicator", "gossipHealthContributor"})
     HealthContributor gossipHealthContributor(
             GossipNode node, Environment environment, EmergencyFile emergency, NodeKeeper keeper, RemoteLists remote) {

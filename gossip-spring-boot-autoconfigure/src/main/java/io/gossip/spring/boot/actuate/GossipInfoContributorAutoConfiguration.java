@@ -10,6 +10,7 @@ import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Fallback;
 
 /** The part {@code gossip} of the actuator endpoint {@code info}, which is off by default, like Spring Boot's own optional parts. */
 @AutoConfiguration(after = GossipAutoConfiguration.class)
@@ -19,6 +20,7 @@ import org.springframework.context.annotation.Bean;
 public final class GossipInfoContributorAutoConfiguration {
 
     @Bean
+    @Fallback
     InfoContributor gossipInfoContributor(Serf serf) {
         return new GossipInfoContributor(serf);
     }

@@ -21,6 +21,7 @@ import org.springframework.boot.micrometer.metrics.autoconfigure.CompositeMeterR
 import org.springframework.boot.micrometer.metrics.autoconfigure.MetricsAutoConfiguration;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Fallback;
 import org.springframework.context.annotation.Lazy;
 import org.springframework.core.Ordered;
 import org.springframework.core.annotation.Order;
@@ -57,6 +58,7 @@ public final class GossipMetricsAutoConfiguration {
     }
 
     @Bean
+    @Fallback
     MeterBinder gossipEmergencyGauge(EmergencyFile emergency) {
         return registry -> {
             if (emergency.isConfigured()) {

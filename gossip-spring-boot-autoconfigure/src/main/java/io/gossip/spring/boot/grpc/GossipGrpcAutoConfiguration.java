@@ -24,6 +24,7 @@ import org.springframework.cloud.client.ConditionalOnDiscoveryEnabled;
 import org.springframework.cloud.client.discovery.DiscoveryClient;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Fallback;
 import org.springframework.context.annotation.Import;
 import org.springframework.core.env.Environment;
 import org.springframework.grpc.client.GrpcChannelBuilderCustomizer;
@@ -73,6 +74,7 @@ public final class GossipGrpcAutoConfiguration {
     static class SpringGrpcClient {
 
         @Bean
+        @Fallback
         <T extends ManagedChannelBuilder<T>> GrpcChannelBuilderCustomizer<T> gossipChannelBuilderCustomizer(
                 GossipNameResolverProvider provider, Environment environment) {
             return new ChannelCustomizer<>(provider, environment);
@@ -92,6 +94,7 @@ public final class GossipGrpcAutoConfiguration {
         }
 
         @Bean
+        @Fallback
         @ConditionalOnBean(value = ServedCalls.class, search = SearchStrategy.CURRENT)
         <T extends ServerBuilder<T>> ServerBuilderCustomizer<T> gossipServerBuilderCustomizer(ServedCalls calls) {
             return server -> server.intercept(new GrpcOutcomes(calls));

@@ -23,6 +23,7 @@ import org.springframework.cloud.gateway.support.ServerWebExchangeUtils;
 import org.springframework.cloud.openfeign.loadbalancer.LoadBalancerFeignRequestTransformer;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Fallback;
 import org.springframework.http.HttpHeaders;
 import org.springframework.http.client.support.HttpRequestWrapper;
 import org.springframework.web.reactive.function.client.ClientRequest;
@@ -60,6 +61,7 @@ final class FailoverHeaders {
     static class ForRestClients {
 
         @Bean
+        @Fallback
         LoadBalancerRequestTransformer gossipFailoverRequestTransformer(GossipProperties properties) {
             Fallbacks fallbacks = new Fallbacks(properties);
             return (request, instance) -> !fallbacks.have(instance)
@@ -80,6 +82,7 @@ final class FailoverHeaders {
     static class ForWebClients {
 
         @Bean
+        @Fallback
         LoadBalancerClientRequestTransformer gossipFailoverClientRequestTransformer(GossipProperties properties) {
             Fallbacks fallbacks = new Fallbacks(properties);
             return (request, instance) -> fallbacks.have(instance)
@@ -95,6 +98,7 @@ final class FailoverHeaders {
     static class ForFeignClients {
 
         @Bean
+        @Fallback
         LoadBalancerFeignRequestTransformer gossipFailoverFeignTransformer(GossipProperties properties) {
             Fallbacks fallbacks = new Fallbacks(properties);
             return (request, instance) -> fallbacks.have(instance) ? marked(request) : request;
@@ -118,6 +122,7 @@ final class FailoverHeaders {
     static class ForWebFluxGateway {
 
         @Bean
+        @Fallback
         HttpHeadersFilter gossipFailoverHeadersFilter(GossipProperties properties) {
             Fallbacks fallbacks = new Fallbacks(properties);
             return (headers, exchange) ->
@@ -131,6 +136,7 @@ final class FailoverHeaders {
 
     /** This gateway does not tell its filters the instance, but shows its attributes to Spring Cloud's callbacks. */
     @Configuration(proxyBeanMethods = false)
+    @Fallback
     @ConditionalOnClass(RequestHttpHeadersFilter.class)
     static class ForWebMvcGateway
             implements RequestHttpHeadersFilter, LoadBalancerLifecycle<Object, Object, ServiceInstance> {

@@ -150,6 +150,7 @@ public final class GossipServiceRegistryAutoConfiguration {
             static class Servlet {
 
                 @Bean
+                @Fallback
                 ServletOutcomes gossipServletOutcomes(ServedCalls calls) {
                     return new ServletOutcomes(calls);
                 }
@@ -160,6 +161,7 @@ public final class GossipServiceRegistryAutoConfiguration {
             static class WebFlux {
 
                 @Bean
+                @Fallback
                 WebFluxOutcomes gossipWebFluxOutcomes(ServedCalls calls) {
                     return new WebFluxOutcomes(calls);
                 }

@@ -11,6 +11,7 @@ import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Fallback;
 
 /** The beans that the load balancer and gRPC share. An application may have either without the other. */
 @Configuration(proxyBeanMethods = false)
@@ -34,6 +35,7 @@ public final class RoutingConfiguration {
     static class Meters {
 
         @Bean
+        @Fallback
         MeterBinder gossipLoadBalancerMeters(BalancedServices services) {
             return new LoadBalancerMeters(services);
         }

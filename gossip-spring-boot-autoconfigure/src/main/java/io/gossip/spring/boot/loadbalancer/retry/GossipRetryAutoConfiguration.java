@@ -28,6 +28,7 @@ import org.springframework.cloud.loadbalancer.support.LoadBalancerClientFactory;
 import org.springframework.cloud.openfeign.loadbalancer.FeignBlockingLoadBalancerClient;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Fallback;
 import org.springframework.context.annotation.ImportRuntimeHints;
 import org.springframework.http.client.ClientHttpRequestInterceptor;
 import org.springframework.web.client.RestTemplate;
@@ -95,6 +96,7 @@ public final class GossipRetryAutoConfiguration {
     static class FeignClients {
 
         @Bean
+        @Fallback
         RetryCapability gossipRetryCapability(RefusedCalls calls) {
             return new RetryCapability(calls);
         }
@@ -106,11 +108,13 @@ public final class GossipRetryAutoConfiguration {
     static class WebFluxGateway {
 
         @Bean
+        @Fallback
         RetryGatewayFilter gossipRetryGatewayFilter(RefusedCalls calls) {
             return new RetryGatewayFilter(calls);
         }
 
         @Bean
+        @Fallback
         RetryGatewayFilter.End gossipGatewayCallEndFilter() {
             return new RetryGatewayFilter.End();
         }
