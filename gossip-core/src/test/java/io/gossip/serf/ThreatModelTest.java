@@ -113,6 +113,24 @@ class ThreatModelTest {
     }
 
     @Test
+    void aRecordedLeaveHidesALiveMemberOfARestartedClusterForSeconds() {
+        List<VirtualNetwork.Packet> recording = recordAnEventAQueryAndALeave();
+        cluster.kill("a");
+        cluster.kill("b");
+        a = start("a", 1, LEAKED);
+        b = start("b", 2, LEAKED);
+        other = start("other", 3, LEAKED);
+        cluster.time.advance(Duration.ofSeconds(10));
+        List<MemberStatus> seen = new ArrayList<>();
+        b.onMembersChanged(() -> seen.add(status(b, "other")));
+
+        replay(recording);
+
+        assertThat(seen).containsAnyOf(MemberStatus.LEAVING, MemberStatus.LEFT);
+        cluster.await(Duration.ofSeconds(10), () -> status(b, "other") == MemberStatus.ALIVE);
+    }
+
+    @Test
     void aRotationTellsTheNewKeyToWhoeverHasTheOldOne() {
         assertThat(done(a.clusterKeys().rotate(NEW)).succeeded()).isTrue();
 
