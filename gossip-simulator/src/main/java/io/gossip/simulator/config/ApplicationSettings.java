@@ -83,7 +83,7 @@ public final class ApplicationSettings {
     public NodeSettings apply(NodeSettings profile) {
         String label = values.getOrDefault("gossip.label", "");
         boolean compression = flag("gossip.compression", true);
-        NodeSettings tagged = withTags(profile);
+        NodeSettings tagged = withTags(MemberlistValues.apply(profile, values));
         String what = "meta of " + tagged.meta().length() + " bytes"
                 + (label.isEmpty() ? "" : ", label '" + label + "'")
                 + (compression ? "" : ", no compression");
@@ -123,8 +123,7 @@ public final class ApplicationSettings {
         });
         if (!unknown.isEmpty()) {
             throw new IllegalArgumentException(file + ": unknown property " + String.join(", ", unknown)
-                    + "; these have an effect on simulated nodes: " + GossipProperty.used()
-                    + "; gossip.profile determines all intervals and timeouts");
+                    + "; these have an effect on simulated nodes: " + GossipProperty.used());
         }
         note(file, yaml, ignored);
         for (String name : List.of("spring.application.name", "server.port")) {

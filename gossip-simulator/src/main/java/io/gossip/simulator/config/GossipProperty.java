@@ -20,6 +20,12 @@ record GossipProperty(String name, Kind kind, boolean isUsed) {
     /** All properties; a map stands for all names below it. */
     static final List<GossipProperty> ALL = List.of(
             used("gossip.profile", Kind.VALUE),
+            used("gossip.memberlist.probe-interval", Kind.VALUE),
+            used("gossip.memberlist.probe-timeout", Kind.VALUE),
+            used("gossip.memberlist.suspicion-multiplier", Kind.VALUE),
+            used("gossip.memberlist.gossip-interval", Kind.VALUE),
+            used("gossip.memberlist.push-pull-interval", Kind.VALUE),
+            used("gossip.memberlist.packet-size", Kind.VALUE),
             used("gossip.label", Kind.VALUE),
             used("gossip.compression", Kind.VALUE),
             used("gossip.zone", Kind.VALUE),

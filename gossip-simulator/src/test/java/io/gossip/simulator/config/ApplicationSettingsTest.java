@@ -18,6 +18,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class ApplicationSettingsTest {
@@ -95,6 +96,63 @@ class ApplicationSettingsTest {
     }
 
     @Test
+    void theTimersOfTheFileReplaceThoseOfTheProfile() throws IOException {
+        NodeSettings nodes = apply("""
+            gossip.memberlist:
+              probe-interval: 2s
+              probe-timeout: 1500
+              suspicion-multiplier: 7
+              gossip-interval: 300ms
+              push-pull-interval: 2m
+              packet-size: 2KB
+            """);
+        MemberlistConfig node = nodes.memberlist().apply("n1").build();
+
+        assertThat(node.probing().interval()).hasSeconds(2);
+        assertThat(node.probing().timeout()).hasMillis(1500);
+        assertThat(node.suspicion().multiplier()).isEqualTo(7);
+        assertThat(node.gossip().interval()).hasMillis(300);
+        assertThat(node.streams().pushPullInterval()).hasMinutes(2);
+        assertThat(node.gossip().packetSize()).isEqualTo(2048);
+        assertThat(nodes.description()).startsWith("profile lan, probe-interval 2s, probe-timeout 1500, ");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "probeInterval: 2S",
+                "PROBE_INTERVAL: 2000",
+                "probe-interval: PT2S",
+                "probe-interval: ' \"2s\" '",
+                "probe-interval: '${NOWHERE:2s}'"
+            })
+    void aTimerHasTheSpellingsOfSpring(String entry) throws IOException {
+        MemberlistConfig node = apply("gossip.memberlist: {" + entry + ", probe-timeout: ''}")
+                .memberlist()
+                .apply("n1")
+                .build();
+
+        assertThat(node.probing().interval()).hasSeconds(2);
+        assertThat(node.probing().timeout()).hasMillis(500);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+        probe-interval: 5 | probe-interval is '5', but must be 100ms to 1m
+        probe-interval: 1.5s | probe-interval is '1.5s', but must be 100ms to 1m
+        push-pull-interval: 1m30s | push-pull-interval is '1m30s', but must be 1s to 10m
+        suspicion-multiplier: many | suspicion-multiplier is 'many', but must be 1 to 100
+        packet-size: 9001 | packet-size is '9001', but must be 1200 to 9000
+        probe-timeout: 2s | probe-timeout is '2s', but must be at most gossip.memberlist.probe-interval, which is 1000ms (from the profile)
+        probe-interval: 200ms | probe-timeout is 500ms (from the profile), but must be at most gossip.memberlist.probe-interval, which is '200ms'
+        """)
+    void aTimerThatTheStarterRejectsIsRejected(String entry, String message) {
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> apply("gossip.memberlist." + entry))
+                .withMessage("gossip.memberlist." + message);
+    }
+
+    @Test
     void skippedDocumentsAndIgnoredPropertiesHaveOneNoteEach() throws IOException {
         ApplicationSettings settings = read("""
             gossip:
@@ -141,8 +199,9 @@ class ApplicationSettingsTest {
     void unknownPropertiesAreListed() {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> read("gossip: {prophile: lan, encryption: {keys: a}, label: b, seeds: {a: b}}"))
-                .withMessageContaining("unknown property gossip.prophile, gossip.encryption.keys, gossip.seeds.a;"
-                        + " these have an effect on simulated nodes: gossip.profile, gossip.label, ");
+                .withMessageContaining(
+                        "unknown property gossip.prophile, gossip.encryption.keys, gossip.seeds.a;"
+                                + " these have an effect on simulated nodes: gossip.profile, gossip.memberlist.probe-interval, ");
     }
 
     @ParameterizedTest

@@ -33,6 +33,16 @@ class DocumentedPropertiesTest {
     }
 
     @Test
+    void theTimersHaveTheDocumentedRanges() throws IOException {
+        String page = Files.readString(DOCUMENT);
+
+        assertThat(MemberlistValues.ALL)
+                .allSatisfy(value -> assertThat(page)
+                        .containsPattern("\\| `" + value.property() + "` .* from " + value.min() + " to " + value.max()
+                                + "\\b"));
+    }
+
+    @Test
     void theManualOfTheSimulatorListsThePropertiesWithAnEffect() throws IOException {
         String manual = Files.readString(MANUAL);
         String list = manual.substring(manual.indexOf("### Your settings"), manual.indexOf("All [other properties]"));

@@ -81,7 +81,7 @@ public final class EarlyLookup {
         if (!properties.enabled()) {
             return withoutSeeds;
         }
-        NodeSettings settings = NodeSettings.of(properties, null);
+        NodeSettings settings = NodeSettings.of(properties, MemberlistProperties.of(binder), null);
         if (settings.seeds().isEmpty() && !settings.joinLocalNodes()) {
             return withoutSeeds;
         }

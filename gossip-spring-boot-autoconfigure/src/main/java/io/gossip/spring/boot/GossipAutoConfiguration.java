@@ -75,7 +75,7 @@ import org.springframework.core.metrics.StartupStep;
 @AutoConfiguration
 @ConditionalOnClass(Gossip.class)
 @ConditionalOnSetting("gossip.enabled")
-@EnableConfigurationProperties(GossipProperties.class)
+@EnableConfigurationProperties({GossipProperties.class, MemberlistProperties.class})
 @ImportRuntimeHints(GossipRuntimeHints.class)
 public final class GossipAutoConfiguration {
 
@@ -100,7 +100,7 @@ public final class GossipAutoConfiguration {
     }
 
     @Bean
-    NodeSettings gossipNodeSettings(GossipProperties properties, Environment environment) {
+    NodeSettings gossipNodeSettings(GossipProperties properties, MemberlistProperties timers, Environment environment) {
         UnknownProperties.check(environment, properties);
         if (properties.ssl().names() == CertifiedNames.VERIFIED
                 && "true".equalsIgnoreCase(environment.getProperty("spring.cloud.config.discovery.enabled"))) {
@@ -110,7 +110,7 @@ public final class GossipAutoConfiguration {
                                     + " before the start believes them. Unless you trust all seeds, set"
                                     + " spring.cloud.config.discovery.enabled=false and spring.cloud.config.uri");
         }
-        return NodeSettings.of(properties, environment.getProperty("spring.cloud.loadbalancer.zone"));
+        return NodeSettings.of(properties, timers, environment.getProperty("spring.cloud.loadbalancer.zone"));
     }
 
     @Bean

@@ -11,8 +11,9 @@ final class GossipRuntimeHints implements RuntimeHintsRegistrar {
 
     @Override
     public void registerHints(RuntimeHints hints, @Nullable ClassLoader classLoader) {
-        // UnknownProperties reads the names of the record's components.
-        new BindingReflectionHintsRegistrar().registerReflectionHints(hints.reflection(), GossipProperties.class);
+        // UnknownProperties reads the names of the records' components.
+        new BindingReflectionHintsRegistrar()
+                .registerReflectionHints(hints.reflection(), GossipProperties.class, MemberlistProperties.class);
         // GossipConfigServerLookup checks whether it exists.
         hints.reflection()
                 .registerType(TypeReference.of(

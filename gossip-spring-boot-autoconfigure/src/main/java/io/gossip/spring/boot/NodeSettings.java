@@ -5,6 +5,7 @@ import io.gossip.GossipBuilder;
 import io.gossip.discovery.ServiceTags;
 import io.gossip.internal.address.Addresses;
 import io.gossip.memberlist.Cidr;
+import io.gossip.memberlist.MemberlistConfigBuilder;
 import io.gossip.runtime.ConfigurationException;
 import io.gossip.wire.Address;
 import java.nio.file.Path;
@@ -29,6 +30,7 @@ import org.jspecify.annotations.Nullable;
  * production. The node still takes whatever answers on loopback for a neighbour, even a forwarded port of a member.
  *
  * @param properties the user's settings
+ * @param timers the user's changes to the profile
  * @param bindHost address to listen on
  * @param bindPort first port to try
  * @param portFallback number of further ports to try
@@ -38,6 +40,7 @@ import org.jspecify.annotations.Nullable;
  */
 record NodeSettings(
         GossipProperties properties,
+        MemberlistProperties timers,
         String bindHost,
         int bindPort,
         int portFallback,
@@ -60,6 +63,7 @@ record NodeSettings(
             Map.entry("label", "gossip.label"),
             Map.entry("acceptedLabel", "gossip.accepted-label"),
             Map.entry("compressors", "gossip.compressors"),
+            Map.entry("packetSize", "gossip.memberlist.packet-size"),
             Map.entry("encryptionKey", "gossip.encryption.key"),
             Map.entry("keyringFile", "gossip.encryption.keyring-file"),
             Map.entry("verifyIncoming", "gossip.encryption.verify-incoming"),
@@ -82,11 +86,14 @@ record NodeSettings(
      * Fills in the defaults.
      *
      * @param properties the user's settings
+     * @param timers the user's changes to the profile
      * @param loadBalancerZone the load balancer's zone, if set
      * @throws ConfigurationException with the invalid property, its value and what is allowed
      */
-    static NodeSettings of(GossipProperties properties, @Nullable String loadBalancerZone) {
+    static NodeSettings of(
+            GossipProperties properties, MemberlistProperties timers, @Nullable String loadBalancerZone) {
         PropertyRules.check(properties);
+        PropertyRules.check(timers, properties);
         GossipPorts ports = GossipPorts.of(properties);
         List<String> written = properties.seeds() == null ? List.of() : properties.seeds();
         // The seeds get their port here, so that a customizer that moves this node to another port does not move them.
@@ -96,6 +103,7 @@ record NodeSettings(
             boolean elsewhere = Addresses.areElsewhere(seeds);
             return new NodeSettings(
                     properties,
+                    timers,
                     LOOPBACK,
                     ports.first(),
                     Address.MAX_PORT
@@ -109,6 +117,7 @@ record NodeSettings(
                 : Addresses.areElsewhere(seeds) ? ALL_INTERFACES : LOOPBACK;
         return new NodeSettings(
                 properties,
+                timers,
                 bindHost,
                 ports.first(),
                 ports.fallback(),
@@ -126,6 +135,7 @@ record NodeSettings(
                 .seeds(seeds)
                 .joinLocalNodes(joinLocalNodes)
                 .profile(properties.profile())
+                .memberlist(this::withTimers)
                 .compression(properties.compression());
         ifSet(properties.label(), builder::label);
         ifSet(properties.acceptedLabel(), label -> builder.acceptedLabel(label.equalsIgnoreCase("none") ? "" : label));
@@ -144,6 +154,16 @@ record NodeSettings(
         ifSet(encryption.keyringFile(), file -> builder.keyringFile(Path.of(file)));
         ifSet(ssl.bundle(), bundle -> builder.credentials(certificates.apply(bundle)));
         return builder;
+    }
+
+    private MemberlistConfigBuilder withTimers(MemberlistConfigBuilder profile) {
+        ifSet(timers.probeInterval(), profile::probeInterval);
+        ifSet(timers.probeTimeout(), profile::probeTimeout);
+        ifSet(timers.suspicionMultiplier(), profile::suspicionMultiplier);
+        ifSet(timers.gossipInterval(), profile::gossipInterval);
+        ifSet(timers.pushPullInterval(), profile::pushPullInterval);
+        ifSet(timers.packetSize(), size -> profile.packetSize((int) size.toBytes()));
+        return profile;
     }
 
     /** A builder with all properties that reach the core. */

@@ -1,14 +1,22 @@
 package io.gossip.spring.boot;
 
+import io.gossip.Profile;
 import io.gossip.discovery.ServiceRegistration;
 import io.gossip.discovery.ServiceTags;
+import io.gossip.memberlist.MemberlistConfig;
+import io.gossip.memberlist.MemberlistConfigBuilder;
+import io.gossip.memberlist.ProbeConfig;
 import io.gossip.runtime.ConfigurationException;
 import io.gossip.wire.Address;
+import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
+import org.springframework.util.unit.DataSize;
 
 /** The starter's own rules for the properties. The core checks what it is given; see {@link NodeSettings}. */
 final class PropertyRules {
@@ -23,6 +31,22 @@ final class PropertyRules {
     private static final List<String> INITIAL_STATUSES = List.of("UP", "OUT_OF_SERVICE");
 
     private static final ServiceRegistration ANY_SERVICE = new ServiceRegistration("any", 1, false, null, Map.of());
+
+    private static final String PROBE_INTERVAL = "gossip.memberlist.probe-interval";
+    private static final String PROBE_TIMEOUT = "gossip.memberlist.probe-timeout";
+    private static final String PUSH_PULL_INTERVAL = "gossip.memberlist.push-pull-interval";
+
+    /** Holds 512 bytes of tags beside the longest name and label, and fits into every link that carries IPv6. */
+    private static final int SMALLEST_PACKET = 1200;
+
+    /** About a jumbo frame. */
+    private static final int LARGEST_PACKET = 9000;
+
+    /**
+     * A node with a certificate uses a new packet key after ten push/pull intervals, and members keep an old key for one
+     * further hour. With much longer intervals than theirs, it would encrypt with a key that they have forgotten.
+     */
+    private static final Duration LONGEST_PUSH_PULL_WITH_CERTIFICATES = Duration.ofMinutes(1);
 
     private PropertyRules() {}
 
@@ -68,6 +92,70 @@ final class PropertyRules {
             leavesTheSchemaAlone("gossip.tags.", properties.tags());
             leavesTheSchemaAlone("gossip.registration.metadata.", registration.metadata());
         }
+    }
+
+    /**
+     * Checks the timers. The ranges are narrower than those of the core, which lets zero switch a timer off. Their lower
+     * ends also catch a number that was meant as seconds. The simulator has the same ranges.
+     *
+     * @throws ConfigurationException with the invalid property, its value and what is allowed
+     */
+    static void check(MemberlistProperties timers, GossipProperties properties) {
+        between(PROBE_INTERVAL, timers.probeInterval(), Duration.ofMillis(100), Duration.ofMinutes(1));
+        between(PROBE_TIMEOUT, timers.probeTimeout(), Duration.ofMillis(50), Duration.ofMinutes(1));
+        between("gossip.memberlist.suspicion-multiplier", timers.suspicionMultiplier(), 1, 100);
+        between(
+                "gossip.memberlist.gossip-interval",
+                timers.gossipInterval(),
+                Duration.ofMillis(50),
+                Duration.ofSeconds(5));
+        Duration pushPull = timers.pushPullInterval();
+        between(PUSH_PULL_INTERVAL, pushPull, Duration.ofSeconds(1), Duration.ofMinutes(10));
+        if (pushPull != null
+                && properties.ssl().bundle() != null
+                && pushPull.compareTo(LONGEST_PUSH_PULL_WITH_CERTIFICATES) > 0) {
+            throw new ConfigurationException(
+                    PUSH_PULL_INTERVAL,
+                    text(pushPull),
+                    "1s to " + text(LONGEST_PUSH_PULL_WITH_CERTIFICATES) + " if gossip.ssl.bundle is set");
+        }
+        DataSize size = timers.packetSize();
+        if (size != null && (size.toBytes() < SMALLEST_PACKET || size.toBytes() > LARGEST_PACKET)) {
+            throw new ConfigurationException(
+                    "gossip.memberlist.packet-size",
+                    size.toBytes(),
+                    SMALLEST_PACKET + " to " + LARGEST_PACKET + " bytes");
+        }
+        if (timers.probeInterval() != null || timers.probeTimeout() != null) {
+            checkProbes(timers, properties.profile());
+        }
+    }
+
+    /** The core has this rule too, but cannot say which of the two values comes from the profile. */
+    private static void checkProbes(MemberlistProperties timers, Profile profile) {
+        MemberlistConfigBuilder settings = switch (profile) {
+            case LAN -> MemberlistConfig.lan("any");
+            case WAN -> MemberlistConfig.wan("any");
+            case LOCAL -> MemberlistConfig.local("any");
+        };
+        ProbeConfig defaults = settings.build().probing();
+        Duration interval = Objects.requireNonNullElse(timers.probeInterval(), defaults.interval());
+        Duration timeout = Objects.requireNonNullElse(timers.probeTimeout(), defaults.timeout());
+        if (timeout.compareTo(interval) <= 0) {
+            return;
+        }
+        String inProfile = " in the profile " + profile.name().toLowerCase(Locale.ROOT);
+        if (timers.probeTimeout() == null) {
+            throw new ConfigurationException(
+                    PROBE_INTERVAL,
+                    text(interval),
+                    "at least " + PROBE_TIMEOUT + ", which is " + text(timeout) + inProfile);
+        }
+        throw new ConfigurationException(
+                PROBE_TIMEOUT,
+                text(timeout),
+                "at most " + PROBE_INTERVAL + ", which is " + text(interval)
+                        + (timers.probeInterval() == null ? inProfile : ""));
     }
 
     private static void checkRouting(GossipProperties.Loadbalancer settings) {
@@ -135,6 +223,26 @@ final class PropertyRules {
         if (value != null && (value < min || value > max)) {
             throw new ConfigurationException(property, value, min + " to " + max);
         }
+    }
+
+    private static void between(String property, @Nullable Duration value, Duration min, Duration max) {
+        if (value != null && (value.compareTo(min) < 0 || value.compareTo(max) > 0)) {
+            throw new ConfigurationException(property, text(value), text(min) + " to " + text(max));
+        }
+    }
+
+    /** As users write it. The unit shows that a plain number was taken for milliseconds. */
+    private static String text(Duration value) {
+        if (value.getNano() == 0) {
+            long seconds = value.toSeconds();
+            return seconds != 0 && seconds % 60 == 0 ? seconds / 60 + "m" : seconds + "s";
+        }
+        return BigDecimal.valueOf(value.getSeconds())
+                        .add(BigDecimal.valueOf(value.getNano(), 9))
+                        .movePointRight(3)
+                        .stripTrailingZeros()
+                        .toPlainString()
+                + "ms";
     }
 
     private static void notNegative(String property, Duration value) {

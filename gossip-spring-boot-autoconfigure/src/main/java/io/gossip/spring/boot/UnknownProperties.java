@@ -2,6 +2,7 @@ package io.gossip.spring.boot;
 
 import io.gossip.keyring.KeyText;
 import io.gossip.runtime.ConfigurationException;
+import io.gossip.spring.boot.internal.OwnPrefix;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -36,7 +37,8 @@ import org.springframework.core.env.SystemEnvironmentPropertySource;
  * <p>Other libraries, and the application, may also have properties that start with {@code gossip}. So a name is
  * reported only if it resembles one of our properties or is in one of our groups, and if no library on the class path
  * describes it. Environment variables are reported only if misspelled, because Kubernetes adds variables such as
- * {@code GOSSIP_PORT} for a service named {@code gossip}.
+ * {@code GOSSIP_PORT} for a service named {@code gossip}. The agent {@linkplain OwnPrefix has the prefix to itself}, so there
+ * every unknown name is reported, unless it is that of a variable.
  *
  * <p>A name stops the start only if it is clearly meant to turn on encryption. A word in common is not enough.
  */
@@ -47,6 +49,7 @@ final class UnknownProperties {
     private static final ConfigurationPropertyName ROOT = ConfigurationPropertyName.of("gossip");
     private static final ConfigurationPropertyName KEYS = ROOT.append("encryption");
     private static final ConfigurationPropertyName CERTIFICATES = ROOT.append("ssl");
+    private static final ConfigurationPropertyName TIMERS = ConfigurationPropertyName.of(MemberlistProperties.PREFIX);
     private static final ConfigurationPropertyName KEY = KEYS.append("key");
     private static final Set<ConfigurationPropertyName> TURN_ON_ENCRYPTION =
             Set.of(KEY, KEYS.append("keyring-file"), CERTIFICATES.append("bundle"));
@@ -64,6 +67,8 @@ final class UnknownProperties {
 
     private UnknownProperties() {
         collect(ROOT, GossipProperties.class);
+        groups.add(TIMERS);
+        collect(TIMERS, MemberlistProperties.class);
     }
 
     /**
@@ -84,10 +89,9 @@ final class UnknownProperties {
                 boolean variables = source.getUnderlyingSource() instanceof SystemEnvironmentPropertySource;
                 names.stream()
                         .filter(ROOT::isAncestorOf)
-                        .flatMap(name ->
-                                check
-                                        .complaint(name, variables, !encrypted && meansEncryption(name, environment))
-                                        .stream())
+                        .map(name -> check.complaint(name, variables, !encrypted && meansEncryption(name, environment))
+                                .or(() -> variables ? Optional.empty() : check.ruledOut(name, environment)))
+                        .flatMap(Optional::stream)
                         .forEach(complaints::add);
             }
         }
@@ -101,7 +105,9 @@ final class UnknownProperties {
         boolean inOurGroup = !variable && groups.stream().anyMatch(group -> group.isAncestorOf(name));
         boolean amongOurs = inOurGroup || (!variable && ROOT.isParentOf(name));
         List<ConfigurationPropertyName> similar = ours.stream()
-                .filter(property -> isMisspelled(property, name) || (amongOurs && hasWordsOf(property, name)))
+                .filter(property -> isMisspelled(property, name)
+                        || isTimerWithoutGroup(property, name)
+                        || (amongOurs && hasWordsOf(property, name)))
                 .toList();
         if ((similar.isEmpty() && !inOurGroup) || isDescribed(name)) {
             return Optional.empty();
@@ -113,8 +119,16 @@ final class UnknownProperties {
         if (fatal) {
             throw new ConfigurationException(name.toString(), "unknown", "named " + (meant.isEmpty() ? KEY : meant));
         }
-        return Optional.of("There is no property '" + name + "', so it has no effect"
-                + (similar.isEmpty() ? "" : ". Did you mean " + meant + "?"));
+        return Optional.of(noEffect(name) + (similar.isEmpty() ? "" : ". Did you mean " + meant + "?"));
+    }
+
+    private Optional<String> ruledOut(ConfigurationPropertyName name, Environment environment) {
+        boolean known = ours.contains(name) || collections.stream().anyMatch(property -> property.isAncestorOf(name));
+        return !known && OwnPrefix.rulesOut(environment, name) ? Optional.of(noEffect(name)) : Optional.empty();
+    }
+
+    private static String noEffect(ConfigurationPropertyName name) {
+        return "There is no property '" + name + "', so it has no effect";
     }
 
     private static boolean meansEncryption(ConfigurationPropertyName name, Environment environment) {
@@ -167,6 +181,12 @@ final class UnknownProperties {
         int ownLetters = right.length() - letters(ROOT).length();
         return distance(right, letters(name.chop(property.getNumberOfElements())))
                 <= Math.min(MOST_TYPING_ERRORS, ownLetters / LETTERS_PER_TYPING_ERROR);
+    }
+
+    /** Finds {@code GOSSIP_PROBE_INTERVAL} and {@code gossip.probeInterval}, whose words are not separated by dashes. */
+    private static boolean isTimerWithoutGroup(ConfigurationPropertyName property, ConfigurationPropertyName name) {
+        return TIMERS.isParentOf(property)
+                && letters(name).equals(letters(ROOT) + property.getLastElement(Form.UNIFORM));
     }
 
     /** Finds {@code gossip.service-name}, which lacks its group, and {@code gossip.port}, which lacks a word. */

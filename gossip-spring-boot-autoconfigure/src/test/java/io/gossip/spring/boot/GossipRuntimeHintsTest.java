@@ -32,6 +32,8 @@ class GossipRuntimeHintsTest {
         assertThat(RuntimeHintsPredicates.reflection()
                         .onMethodInvocation(GossipProperties.Registration.class, "serviceName"))
                 .accepts(hints);
+        assertThat(RuntimeHintsPredicates.reflection().onMethodInvocation(MemberlistProperties.class, "packetSize"))
+                .accepts(hints);
         assertThat(RuntimeHintsPredicates.reflection()
                         .onType(TypeReference.of(
                                 "org.springframework.cloud.config.client.ConfigServerInstanceProvider$Function")))

@@ -3,6 +3,7 @@ package io.gossip.spring.boot;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -11,6 +12,8 @@ import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.context.properties.source.MapConfigurationPropertySource;
 
 class NodeSettingsTest {
+
+    private static final MemberlistProperties NO_TIMERS = MemberlistProperties.of(new Binder(List.of()));
 
     @Test
     void listensOnLoopbackAndJoinsLocalNodesByDefault() {
@@ -94,10 +97,12 @@ class NodeSettingsTest {
 
     @Test
     void usesTheLoadBalancersZoneIfNoneIsConfigured() {
-        assertThat(NodeSettings.of(bind(Map.of()), "b").tags()).containsExactly(Map.entry("zone", "b"));
-        assertThat(NodeSettings.of(bind(Map.of("gossip.zone", "a")), "b").tags())
+        assertThat(NodeSettings.of(bind(Map.of()), NO_TIMERS, "b").tags()).containsExactly(Map.entry("zone", "b"));
+        assertThat(NodeSettings.of(bind(Map.of("gossip.zone", "a")), NO_TIMERS, "b")
+                        .tags())
                 .containsExactly(Map.entry("zone", "a"));
-        assertThat(NodeSettings.of(bind(Map.of("gossip.tags.zone", "a")), "b").tags())
+        assertThat(NodeSettings.of(bind(Map.of("gossip.tags.zone", "a")), NO_TIMERS, "b")
+                        .tags())
                 .containsExactly(Map.entry("zone", "a"));
     }
 
@@ -106,7 +111,7 @@ class NodeSettingsTest {
         for (int i = 0; i < properties.length; i += 2) {
             map.put(properties[i], properties[i + 1]);
         }
-        return NodeSettings.of(bind(map), null);
+        return NodeSettings.of(bind(map), NO_TIMERS, null);
     }
 
     private static GossipProperties bind(Map<String, String> properties) {

@@ -319,7 +319,7 @@ class PropertyRulesTest {
 
     /** Applies the rules of the starter, and those of the core by starting a node without sockets. */
     private static void check(GossipProperties properties) {
-        GossipBuilder builder = NodeSettings.of(properties, null)
+        GossipBuilder builder = NodeSettings.of(properties, MemberlistProperties.of(new Binder(List.of())), null)
                 .node(bundle -> NodeCertificate.of(bundle, new Binder(List.of())))
                 .connected(false);
         NodeSettings.namingProperties(properties, builder::start).shutdown();

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import io.gossip.runtime.ConfigurationException;
+import io.gossip.spring.boot.internal.OwnPrefix;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -28,6 +29,9 @@ class UnknownPropertiesTest {
         "gossip.registration.metadat.version, gossip.registration.metadata",
         "gossip.registraton.host, gossip.registration.host",
         "gossip.service-name, gossip.registration.service-name",
+        "gossip.probe-interval, gossip.memberlist.probe-interval",
+        "gossip.pushpullinterval, gossip.memberlist.push-pull-interval",
+        "gossip.memberlist.probe-intervall, gossip.memberlist.probe-interval",
         "gossip.address, gossip.bind-address or gossip.advertise-address"
     })
     void suggestsTheRightName(String written, String meant) {
@@ -57,6 +61,7 @@ class UnknownPropertiesTest {
                 "gossip.seeds",
                 "gossip.seeds[1]",
                 "gossip.bindPort",
+                "gossip.memberlist.probeInterval",
                 "gossip.BIND_PORT",
                 "gossip.tags.port-range",
                 "gossip.tags[a.b]",
@@ -82,6 +87,8 @@ class UnknownPropertiesTest {
             strings = {
                 "GOSSIP_BIND_PORT",
                 "GOSSIP_BINDPORT",
+                "GOSSIP_MEMBERLIST_PUSH_PULL_INTERVAL",
+                "GOSSIP_MEMBERLIST_PORT",
                 "GOSSIP_SEEDS_0",
                 "GOSSIP_TAGS_TEAM",
                 "GOSSIP_REGISTRATION_SERVICENAME",
@@ -93,6 +100,51 @@ class UnknownPropertiesTest {
             })
     void ignoresValidAndForeignEnvironmentVariables(String name) {
         assertThat(find(new SystemEnvironmentPropertySource("systemEnvironment", Map.of(name, "1"))))
+                .isEmpty();
+    }
+
+    @Test
+    void reportsTheVariableOfATimerWithoutItsGroup() {
+        assertThat(find(new SystemEnvironmentPropertySource(
+                        "systemEnvironment", Map.of("GOSSIP_PROBE_INTERVAL", "2s"))))
+                .singleElement()
+                .asString()
+                .endsWith("Did you mean gossip.memberlist.probe-interval?");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "gossip.home",
+                "gossip.girls.season",
+                "gossip.label.name",
+                "gossip.ssl.bundle.name",
+                "gossip.encryption"
+            })
+    void aProgramWithThePrefixToItselfReportsEveryUnknownNameWithoutItsValue(String name) {
+        assertThat(findAsOwner(new MapPropertySource("options", Map.of(name, "secret"))))
+                .containsExactly("There is no property '" + name + "', so it has no effect");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "gossip.own",
+                "gossip.bindPort",
+                "gossip.seeds[1]",
+                "gossip.tags.a.b",
+                "gossip.memberlist.packet-size",
+                "other.name"
+            })
+    void aProgramWithThePrefixToItselfAcceptsItsOwnNamesAndThoseOfTheStarter(String name) {
+        assertThat(findAsOwner(new MapPropertySource("options", Map.of(name, "1"))))
+                .isEmpty();
+    }
+
+    @Test
+    void aProgramWithThePrefixToItselfStillIgnoresTheVariablesOfKubernetes() {
+        assertThat(findAsOwner(new SystemEnvironmentPropertySource(
+                        "systemEnvironment", Map.of("GOSSIP_SERVICE_HOST", "192.0.2.1"))))
                 .isEmpty();
     }
 
@@ -145,12 +197,22 @@ class UnknownPropertiesTest {
     }
 
     private static List<String> find(PropertySource<?> source) {
+        return UnknownProperties.find(environment(source), false);
+    }
+
+    private static List<String> findAsOwner(PropertySource<?> source) {
+        StandardEnvironment environment = environment(source);
+        OwnPrefix.claim(environment, name -> name.toString().equals("gossip.own"));
+        return UnknownProperties.find(environment, false);
+    }
+
+    private static StandardEnvironment environment(PropertySource<?> source) {
         StandardEnvironment environment = new StandardEnvironment();
         environment
                 .getPropertySources()
                 .forEach(other -> environment.getPropertySources().remove(other.getName()));
         environment.getPropertySources().addFirst(source);
         ConfigurationPropertySources.attach(environment);
-        return UnknownProperties.find(environment, false);
+        return environment;
     }
 }
