@@ -64,6 +64,12 @@ record AgentProperties(
             IMPORT + "ssl-bundle",
             IMPORT + "password");
 
+    private static final Pattern KNOWN = Pattern.compile(String.join("|", NAMES)
+            .replace("-", "")
+            .replace(".", "\\.")
+            .replace("<name>", "[^.]+")
+            .replace("<service>", ".+"));
+
     private static final ConfigurationPropertyName ROOT = ConfigurationPropertyName.of("gossip.agent");
 
     private static final Duration SHORTEST = Duration.ofMillis(100);
@@ -99,24 +105,23 @@ record AgentProperties(
 
     /** Without environment variables: Kubernetes sets GOSSIP_AGENT_PORT and others for a service named gossip-agent. */
     private static void checkNames(Environment environment) {
-        Pattern known = Pattern.compile(String.join("|", NAMES)
-                .replace("-", "")
-                .replace(".", "\\.")
-                .replace("<name>", "[^.]+")
-                .replace("<service>", ".+"));
         for (ConfigurationPropertySource source : ConfigurationPropertySources.get(environment)) {
             if (source instanceof IterableConfigurationPropertySource names
                     && !(source.getUnderlyingSource() instanceof SystemEnvironmentPropertySource)) {
                 for (ConfigurationPropertyName name : names) {
-                    String property =
-                            name.toString().replaceAll("-|\\[\\d+]$", "").replaceAll("\\[(.*?)]", ".$1");
-                    if (ROOT.isAncestorOf(name) && !known.matcher(property).matches()) {
+                    if (ROOT.isAncestorOf(name) && !isKnown(name)) {
                         throw new ConfigurationException(
                                 name.toString(), "unknown", "one of " + String.join(", ", NAMES));
                     }
                 }
             }
         }
+    }
+
+    /** Whether this is one of the properties {@code gossip.agent.*}. */
+    static boolean isKnown(ConfigurationPropertyName name) {
+        return KNOWN.matcher(name.toString().replaceAll("-|\\[\\d+]$", "").replaceAll("\\[(.*?)]", ".$1"))
+                .matches();
     }
 
     static String text(Binder binder, String property) {

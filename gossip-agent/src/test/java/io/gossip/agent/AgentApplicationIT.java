@@ -159,6 +159,33 @@ class AgentApplicationIT {
     }
 
     @Test
+    @ExtendWith(OutputCaptureExtension.class)
+    void takesTheTimersAndWarnsOnceOfEachUnknownOptionWithoutItsValue(CapturedOutput log) {
+        try (ConfigurableApplicationContext agent = start(
+                "SERVER_PORT=-1 GOSSIP_MEMBERLIST_SUSPICION_MULTIPLIER=7 GOSSIP_SERVICE_HOST=192.0.2.1",
+                "--gossip.seeds=",
+                "--gossip.agent.check-interval=2s",
+                "--gossip.probe-interval=2s",
+                "--gossip.colour=SECRET")) {
+            assertThat(agent.getBean(GossipNode.class)
+                            .serf()
+                            .config()
+                            .memberlist()
+                            .suspicion()
+                            .multiplier())
+                    .isEqualTo(7);
+        }
+        assertThat(log.getAll()
+                        .lines()
+                        .filter(line -> line.contains("There is no property"))
+                        .filter(line -> !line.contains("'gossip.test."))) // the build sets such a system property
+                .satisfiesExactlyInAnyOrder(
+                        line -> assertThat(line).endsWith("Did you mean gossip.memberlist.probe-interval?"),
+                        line -> assertThat(line).endsWith("'gossip.colour', so it has no effect"));
+        assertThat(log).doesNotContain("SECRET");
+    }
+
+    @Test
     void anAgentThatIsItsOwnSeedHasNobodyToWaitFor() {
         GossipNode node = Gossip.builder().bind("127.0.0.1", 0).start();
         try {

@@ -15,10 +15,13 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 import tools.jackson.databind.json.JsonMapper;
 
 /** The commands, against a node with a label and a key. */
@@ -66,6 +69,26 @@ class LookupIT {
             assertThat(run("members", "gossip.seeds=" + alone.advertisedAddress() + "," + seed.advertisedAddress()).out)
                     .containsSubsequence("restarted", "shop-1");
         }
+    }
+
+    @Test
+    @ExtendWith(OutputCaptureExtension.class)
+    void warnsOfEveryUnknownOptionWithoutItsValue(CapturedOutput log) throws Exception {
+        Result result =
+                run("members", "gossip.colour=SECRET", "gossip.agent.pasword=SECRET", "gossip.agent.check-interval=1s");
+
+        assertThat(result.status).isZero();
+        assertThat(log)
+                .contains("There is no property 'gossip.colour'", "There is no property 'gossip.agent.pasword'")
+                .doesNotContain("SECRET", "check-interval");
+    }
+
+    @Test
+    void anInvalidTimerHasStatus2() throws Exception {
+        Result result = run("members", "gossip.memberlist.probe-interval=5");
+
+        assertThat(result.status).isEqualTo(2);
+        assertThat(result.err).contains("gossip.memberlist.probe-interval", "5ms", "100ms to 1m");
     }
 
     @Test
