@@ -79,7 +79,7 @@ import org.springframework.core.metrics.StartupStep;
 @AutoConfiguration
 @ConditionalOnClass(Gossip.class)
 @ConditionalOnSetting("gossip.enabled")
-@EnableConfigurationProperties(GossipProperties.class)
+@EnableConfigurationProperties({GossipProperties.class, MemberlistProperties.class})
 @ImportRuntimeHints(GossipRuntimeHints.class)
 public final class GossipAutoConfiguration {
 
@@ -105,7 +105,8 @@ public final class GossipAutoConfiguration {
     }
 
     @Bean
-    NodeSettings gossipNodeSettings(GossipProperties properties, Environment environment, BeanFactory beans) {
+    NodeSettings gossipNodeSettings(
+            GossipProperties properties, MemberlistProperties timers, Environment environment, BeanFactory beans) {
         UnknownProperties.check(environment, properties);
         if (properties.enabled() && !SpringTests.isTest(beans)) { // most tests switch the old registry off
             OldProperties.check(environment);
@@ -118,7 +119,7 @@ public final class GossipAutoConfiguration {
                                     + " before the start believes them. Unless you trust all seeds, set"
                                     + " spring.cloud.config.discovery.enabled=false and spring.cloud.config.uri");
         }
-        return NodeSettings.of(properties, environment.getProperty("spring.cloud.loadbalancer.zone"));
+        return NodeSettings.of(properties, timers, environment.getProperty("spring.cloud.loadbalancer.zone"));
     }
 
     @Bean

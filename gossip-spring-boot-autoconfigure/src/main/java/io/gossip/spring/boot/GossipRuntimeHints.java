@@ -35,7 +35,8 @@ final class GossipRuntimeHints implements RuntimeHintsRegistrar {
         ReflectionHints reflection = hints.reflection();
         // UnknownProperties reads the names of the records' components.
         new BindingReflectionHintsRegistrar()
-                .registerReflectionHints(reflection, GossipProperties.class, MigrationProperties.class);
+                .registerReflectionHints(
+                        reflection, GossipProperties.class, MemberlistProperties.class, MigrationProperties.class);
         LOOKED_UP.forEach(type -> reflection.registerType(TypeReference.of(type)));
         // JNDI creates it to look up the SRV records of seeds.
         reflection.registerType(
