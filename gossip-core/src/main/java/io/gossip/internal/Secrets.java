@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Masks the values of tags and metadata that look secret, wherever they are shown to people. Spring Cloud Config and
@@ -17,18 +18,18 @@ public final class Secrets {
 
     /**
      * The names that Spring Boot's actuator takes for credentials, and other words for a password. A dot may follow, as in
-     * the tag {@code password.admin} of a member's second service.
+     * the tag {@code password.admin} of a member's second service, or the bracket of a property such as {@code metadata[user.password]}.
      */
-    private static final Pattern NAME =
-            Pattern.compile("(?i)(password|passwd|passphrase|pwd|secret|key|token)(\\.|$)|credentials");
+    private static final Pattern NAME = Pattern.compile(
+            "(?i)(password|passwd|passphrase|pwd|secret|key|token|authorization)([.\\]]|$)|credentials");
 
     private static final Pattern AFTER_SCHEME = Pattern.compile("(?<=://)");
 
-    /** Reaches to the last {@code @}, because people do not escape their passwords. */
-    private static final Pattern USER_AND_PASSWORD = Pattern.compile("(?s)^([^/:]*:).*@");
+    /** Reaches to the last {@code @}, because people do not escape their passwords. A port and a path are none. */
+    private static final Pattern USER_AND_PASSWORD = Pattern.compile("(?s)^([^/:]*:)(?!\\d+[/?]).*@");
 
-    /** As in the query of a URL, and in the settings of a JDBC URL. */
-    private static final Pattern PARAMETER = Pattern.compile("([?&;]([\\w.-]+)=)[^&;]*");
+    /** As in the query of a URL, and in a connection string. */
+    private static final Pattern PARAMETER = Pattern.compile("([?&;] ?([\\w.-]+)=)[^&;]*");
 
     private Secrets() {}
 
@@ -49,26 +50,22 @@ public final class Secrets {
      *
      * @param name the name of a tag or a property, or a key of the metadata
      * @param value its value
-     * @return a mask if the name looks secret, and otherwise the value without the passwords of its URLs
+     * @return a mask if the name looks secret, and otherwise the value without the passwords in URLs and connection strings
      */
     public static String mask(String name, String value) {
         if (NAME.matcher(name).find()) {
             return MASK;
         }
-        String[] parts = AFTER_SCHEME.split(value, 2);
-        return parts.length < 2
-                ? value
-                : parts[0]
-                        + AFTER_SCHEME
-                                .splitAsStream(parts[1])
-                                .map(Secrets::maskUrl)
-                                .collect(Collectors.joining());
+        String[] parts = AFTER_SCHEME.split(value, -1);
+        for (int i = 1; i < parts.length; i++) {
+            parts[i] = USER_AND_PASSWORD.matcher(parts[i]).replaceFirst("$1" + MASK + "@");
+        }
+        return Stream.of(parts).map(Secrets::maskParameters).collect(Collectors.joining());
     }
 
-    private static String maskUrl(String afterScheme) {
-        String url = USER_AND_PASSWORD.matcher(afterScheme).replaceFirst("$1" + MASK + "@");
+    private static String maskParameters(String text) {
         return PARAMETER
-                .matcher(url)
+                .matcher(text)
                 .replaceAll(parameter -> Matcher.quoteReplacement(
                         NAME.matcher(parameter.group(2)).find() ? parameter.group(1) + MASK : parameter.group()));
     }

@@ -30,6 +30,8 @@ class SecretsTest {
                 "clientSecret",
                 "api-key",
                 "access_token",
+                "Authorization",
+                "gossip.registration.metadata[user.password]",
                 "credentials-file"
             })
     void aValueWhoseNameLooksSecretIsMasked(String name) {
@@ -50,6 +52,8 @@ class SecretsTest {
             http://a:one@first,https://b:two@second   | http://a:******@first,https://b:******@second
             jdbc:mysql://db/x?user=a&password=p$1&b=c | jdbc:mysql://db/x?user=a&password=******&b=c
             jdbc:sqlserver://db;Password=p;b=$1       | jdbc:sqlserver://db;Password=******;b=$1
+            Server=db; Password=p;User=a              | Server=db; Password=******;User=a
+            http://wiki:80/u?mail=a@b.c               | http://wiki:80/u?mail=a@b.c
             https://db:8443/a?b=c                     | https://db:8443/a?b=c
             ssh://git@example.org/shop                | ssh://git@example.org/shop
             mailto:ann@example.org                    | mailto:ann@example.org
