@@ -74,14 +74,14 @@ public final class VirtualMembers implements AutoCloseable {
      *
      * @param settings those of the application's node; the members have the same label, keys and timeouts
      * @param listeners calls the listeners of the application's node
-     * @param owner the thread that has added the first member
+     * @param owner the test that has added the first member
      */
     private record Cluster(
             RunningNetwork network,
             MemberlistConfig settings,
             Dispatcher listeners,
             Map<Serf, Environment> members,
-            Thread owner) {}
+            @Nullable RunningTest owner) {}
 
     private final GossipNode node;
     private final ObjectProvider<GossipEventPublisher> events;
@@ -238,7 +238,7 @@ public final class VirtualMembers implements AutoCloseable {
     @Override
     public synchronized void close() {
         Cluster closing = cluster;
-        if (closing != null && !RunningTests.runsAnother(closing.owner)) {
+        if (closing != null && !RunningTest.isAnother(closing.owner)) {
             cluster = null;
             notifyAll();
             node.disconnect();
@@ -248,7 +248,7 @@ public final class VirtualMembers implements AutoCloseable {
 
     private synchronized Cluster cluster() {
         try {
-            while (cluster != null && RunningTests.runsAnother(cluster.owner)) {
+            while (cluster != null && RunningTest.isAnother(cluster.owner)) {
                 wait();
             }
         } catch (InterruptedException e) {
@@ -265,7 +265,7 @@ public final class VirtualMembers implements AutoCloseable {
                 Address address = Objects.requireNonNull(settings.advertisedAddress());
                 Environment own = network.open(settings.name(), address);
                 cluster =
-                        new Cluster(network, settings, own.dispatcher(), new LinkedHashMap<>(), Thread.currentThread());
+                        new Cluster(network, settings, own.dispatcher(), new LinkedHashMap<>(), RunningTest.current());
                 return own;
             });
         }

@@ -9,7 +9,7 @@ final class VirtualMembersRemover implements TestExecutionListener {
 
     @Override
     public void beforeTestMethod(TestContext test) {
-        RunningTests.begin();
+        RunningTest.begin();
     }
 
     @Override
@@ -22,7 +22,7 @@ final class VirtualMembersRemover implements TestExecutionListener {
                 members.close();
             }
         } finally {
-            RunningTests.end();
+            RunningTest.end();
         }
     }
 }

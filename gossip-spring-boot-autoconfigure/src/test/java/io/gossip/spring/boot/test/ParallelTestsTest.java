@@ -2,10 +2,12 @@ package io.gossip.spring.boot.test;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 
 import io.gossip.GossipNode;
 import io.gossip.spring.boot.GossipAutoConfiguration;
 import java.lang.reflect.Method;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
@@ -34,8 +36,8 @@ class ParallelTestsTest {
     private final TestContextManager spring = new TestContextManager(Example.class);
     private final ApplicationContext context = spring.getTestContext().getApplicationContext();
     private final VirtualMembers members = context.getBean(VirtualMembers.class);
-    private final RunningTest first = new RunningTest();
-    private final RunningTest second = new RunningTest();
+    private final ParallelTest first = new ParallelTest();
+    private final ParallelTest second = new ParallelTest();
 
     ParallelTestsTest() throws Exception {}
 
@@ -49,6 +51,21 @@ class ParallelTestsTest {
     @Test
     void aTestThatEndsLeavesTheMembersOfAnotherAlone() throws Exception {
         first.add("billing").get();
+
+        second.end();
+        assertThat(services()).containsExactly("billing");
+
+        first.end();
+        assertThat(services()).isEmpty();
+    }
+
+    /** JUnit's preemptive timeouts run a test on a new thread. */
+    @Test
+    void theMembersBelongToTheTestThatStartedTheThreadThatAddsThem() throws Exception {
+        first.thread
+                .submit(() -> assertTimeoutPreemptively(
+                        Duration.ofMinutes(1), () -> members.add("billing", "http://10.0.0.1")))
+                .get();
 
         second.end();
         assertThat(services()).containsExactly("billing");
@@ -73,7 +90,7 @@ class ParallelTestsTest {
     }
 
     @Test
-    void aHelperThreadOfATestAddsMembersWithoutWaiting() throws Exception {
+    void aThreadThatBelongsToNoTestAddsMembersWithoutWaiting() throws Exception {
         first.add("billing").get();
 
         CompletableFuture.runAsync(() -> members.add("shipping", "http://10.0.0.2"))
@@ -89,13 +106,13 @@ class ParallelTestsTest {
         return context.getBean(GossipNode.class).catalog().services();
     }
 
-    private final class RunningTest {
+    private final class ParallelTest {
 
         final ExecutorService thread = Executors.newSingleThreadExecutor();
         private final Example instance = new Example();
         private final Method method = Object.class.getMethod("toString");
 
-        RunningTest() throws Exception {
+        ParallelTest() throws Exception {
             thread.submit(() -> {
                         spring.beforeTestMethod(instance, method);
                         return null;
