@@ -47,6 +47,12 @@ final class CatalogHeartbeat implements SmartLifecycle, DisposableBean {
 
     private static final Set<String> REPORTS = Set.of(SelfReport.UNHEALTHY, SelfReport.FAILING, SelfReport.WARMTH);
 
+    /**
+     * Added to the counter. Eureka and Consul count too, and a listener ignores a heartbeat with the value of the last
+     * one, whichever registry has published it.
+     */
+    static final long BEYOND_OTHER_COUNTERS = 1L << 62;
+
     private final ServiceCatalog catalog;
     private final SpareLists spare;
     private final Function<Runnable, Subscription> membersChanged;
@@ -134,8 +140,8 @@ final class CatalogHeartbeat implements SmartLifecycle, DisposableBean {
     }
 
     private void publishHeartbeat() {
-        changes++;
-        listeners.run("A listener for HeartbeatEvent", () -> context.publishEvent(new HeartbeatEvent(this, changes)));
+        long value = BEYOND_OTHER_COUNTERS + ++changes;
+        listeners.run("A listener for HeartbeatEvent", () -> context.publishEvent(new HeartbeatEvent(this, value)));
     }
 
     private static boolean differOnlyInReports(Catalog one, Catalog other) {

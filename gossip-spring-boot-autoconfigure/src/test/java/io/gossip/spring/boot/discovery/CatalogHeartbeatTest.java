@@ -21,6 +21,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.springframework.cloud.client.discovery.event.HeartbeatEvent;
+import org.springframework.cloud.client.discovery.event.HeartbeatMonitor;
 import org.springframework.cloud.client.discovery.event.InstanceRegisteredEvent;
 import org.springframework.context.support.GenericApplicationContext;
 
@@ -55,7 +56,7 @@ class CatalogHeartbeatTest {
             if (event instanceof HeartbeatEvent beat) {
                 hangs.acquireUninterruptibly();
                 hangs.release();
-                beats.add(beat.getValue());
+                beats.add((Long) beat.getValue() - CatalogHeartbeat.BEYOND_OTHER_COUNTERS);
                 if (beats.size() == 1) {
                     throw new IllegalStateException("a listener that fails, on purpose");
                 }
@@ -86,6 +87,24 @@ class CatalogHeartbeatTest {
         change(billing);
         await().untilAsserted(() ->
                 assertThat(beats).as("no event at the end of the leave").containsExactly(1L, 2L, 3L));
+    }
+
+    @Test
+    void aListenerNeverTakesAHeartbeatForARepetitionOfEurekas() throws Exception {
+        HeartbeatMonitor monitor = new HeartbeatMonitor();
+        monitor.update(1L);
+        List<Boolean> noticed = new CopyOnWriteArrayList<>();
+        context.addApplicationListener(event -> {
+            if (event instanceof HeartbeatEvent beat) {
+                noticed.add(monitor.update(beat.getValue()));
+            }
+        });
+        beats.add("so that the first listener does not fail");
+        heartbeat.start();
+
+        change(billing);
+
+        await().untilAsserted(() -> assertThat(noticed).containsExactly(true));
     }
 
     @Test
