@@ -47,7 +47,6 @@ import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.boot.ssl.DefaultSslBundleRegistry;
 import org.springframework.boot.ssl.SslBundles;
 import org.springframework.cloud.commons.util.InetUtils;
-import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Fallback;
@@ -100,8 +99,8 @@ public final class GossipAutoConfiguration {
 
     @Bean
     @ConditionalOnMissingBean(GossipEventPublisher.class)
-    static GossipEventPublisherFactory gossipEventPublisher(ApplicationEventPublisher publisher) {
-        return new GossipEventPublisherFactory(new GossipEventPublisher(publisher));
+    static GossipEventPublisherFactory gossipEventPublisher() {
+        return new GossipEventPublisherFactory();
     }
 
     @Bean

@@ -4,6 +4,8 @@ import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
+import org.springframework.beans.factory.FactoryBean;
+import org.springframework.beans.factory.annotation.Value;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.cache.annotation.EnableCaching;
@@ -59,10 +61,32 @@ final class Applications {
         }
     }
 
+    /** Spring creates it to learn its type. If a search by type does that too early, it gets no injection. */
+    static class UntypedFactory implements FactoryBean<Object> {
+
+        @Value("${spring.application.name}")
+        private String application;
+
+        @Override
+        public Object getObject() {
+            return "made for " + application;
+        }
+
+        @Override
+        public Class<?> getObjectType() {
+            return String.class;
+        }
+    }
+
     /** Serves HTTP, and whatever else its libraries add. */
     @EnableAutoConfiguration
     @RestController
     static class Service {
+
+        @Bean
+        static UntypedFactory legacyClient() {
+            return new UntypedFactory();
+        }
 
         @GetMapping("/who")
         String who(@RequestHeader(name = "X-Role", defaultValue = "none") String role) {
@@ -73,6 +97,7 @@ final class Applications {
             ConfigurableApplicationContext context = SpringApplication.run(Service.class, arguments);
             if (isInspected(context)) {
                 Inspection found = new Inspection(context);
+                found.add("factory bean", context.getBean("legacyClient"));
                 found.add(
                                 "message converters",
                                 found.bean(RequestMappingHandlerAdapter.class).getMessageConverters().stream()

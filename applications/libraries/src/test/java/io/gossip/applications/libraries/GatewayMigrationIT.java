@@ -14,7 +14,6 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumSet;
@@ -24,7 +23,6 @@ import java.util.stream.Stream;
 import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Takes a gateway with the discovery locator, and a service behind it, through the steps of {@code docs/migration.md}. */
 class GatewayMigrationIT {
@@ -37,9 +35,6 @@ class GatewayMigrationIT {
     private final int eurekaPort = freePort();
     private final int gatewayPort = freePort();
     private final String label = "gossip.label=gateway-" + gatewayPort;
-
-    @TempDir
-    private Path folder;
 
     GatewayMigrationIT() throws IOException {}
 
@@ -85,9 +80,9 @@ class GatewayMigrationIT {
 
     /** Once the service is reached, nothing may differ: a route that bypasses the filter must not exist for a moment. */
     private void awaitTheRoutesOfEureka() throws Exception {
-        soon().until(() -> get("/inventory/who").startsWith("role"));
+        soon().untilAsserted(() -> assertThat(get("/inventory/who")).startsWith("role"));
         assertThat(get("/inventory/who")).as("the gateway's own route").isEqualTo("role guest");
-        soon().until(() -> get("/INVENTORY/who").equals("role admin"));
+        soon().untilAsserted(() -> assertThat(get("/INVENTORY/who")).isEqualTo("role admin"));
         assertThat(get("/actuator/gateway/routes"))
                 .contains("\"ReactiveCompositeDiscoveryClient_INVENTORY\"")
                 .doesNotContain("_inventory");
@@ -130,7 +125,7 @@ class GatewayMigrationIT {
                     "eureka.instance.lease-renewal-interval-in-seconds=1",
                     "eureka.instance.hostname=localhost"));
         }
-        Program program = new Program(folder, main, libraries, properties);
+        Program program = new Program(main, libraries, properties);
         programs.add(program);
         return program;
     }

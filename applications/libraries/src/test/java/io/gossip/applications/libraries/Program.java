@@ -11,13 +11,13 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** An application in a JVM of its own, which has the jars of some libraries and not those of the others. */
+/** An application in a JVM of its own, which has the jars of some libraries and not those of the others. It logs into {@code target/logs}. */
 final class Program implements AutoCloseable {
 
     private final Path log;
     private final Process process;
 
-    Program(Path folder, Class<?> main, Set<Library> libraries, List<String> properties) throws IOException {
+    Program(Class<?> main, Set<Library> libraries, List<String> properties) throws IOException {
         List<String> command = new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-XX:TieredStopAtLevel=1",
@@ -25,7 +25,7 @@ final class Program implements AutoCloseable {
                 classPath(libraries),
                 main.getName()));
         properties.forEach(property -> command.add("--" + property));
-        log = Files.createTempFile(folder, main.getSimpleName(), ".log");
+        log = Files.createTempFile(Files.createDirectories(Path.of("target", "logs")), main.getSimpleName(), ".log");
         process = new ProcessBuilder(command)
                 .redirectErrorStream(true)
                 .redirectOutput(log.toFile())

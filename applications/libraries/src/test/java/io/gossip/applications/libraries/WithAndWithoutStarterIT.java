@@ -124,10 +124,7 @@ class WithAndWithoutStarterIT {
                 "gossip.bind-port=0",
                 "gossip.seeds=");
         try (Program program = new Program(
-                folder,
-                main,
-                libraries,
-                Stream.concat(common, Stream.of(properties)).toList())) {
+                main, libraries, Stream.concat(common, Stream.of(properties)).toList())) {
             program.awaitSuccess();
         }
         return Files.readAllLines(file);

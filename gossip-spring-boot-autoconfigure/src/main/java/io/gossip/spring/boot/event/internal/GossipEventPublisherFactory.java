@@ -6,7 +6,10 @@ import org.springframework.beans.factory.DisposableBean;
 import org.springframework.beans.factory.SmartFactoryBean;
 import org.springframework.beans.factory.config.BeanFactoryPostProcessor;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.context.ApplicationEventPublisher;
+import org.springframework.context.ApplicationEventPublisherAware;
 import org.springframework.context.SmartLifecycle;
+import org.springframework.core.PriorityOrdered;
 
 /**
  * Makes the {@link GossipEventPublisher} a bean that is found by its own class, but not as a {@code Consumer}.
@@ -16,18 +19,30 @@ import org.springframework.context.SmartLifecycle;
  * because applications with a node of their own pass it to {@code GossipBuilder.onEvent}.
  */
 public final class GossipEventPublisherFactory
-        implements SmartFactoryBean<Object>, BeanFactoryPostProcessor, SmartLifecycle, DisposableBean {
+        implements SmartFactoryBean<Object>,
+                BeanFactoryPostProcessor,
+                PriorityOrdered,
+                ApplicationEventPublisherAware,
+                SmartLifecycle,
+                DisposableBean {
 
-    private final GossipEventPublisher publisher;
+    @SuppressWarnings("NullAway.Init") // Spring calls the setter before it uses the bean
+    private GossipEventPublisher publisher;
 
-    /** Takes over the life cycle of the publisher. */
-    public GossipEventPublisherFactory(GossipEventPublisher publisher) {
-        this.publisher = publisher;
+    /** Not a parameter: to autowire one this early, Spring would create factory beans of the application unprocessed. */
+    @Override
+    public void setApplicationEventPublisher(ApplicationEventPublisher context) {
+        publisher = new GossipEventPublisher(context);
     }
 
     /** Spring asks {@link #supportsType} only of factories that exist, and it creates post-processors first. */
     @Override
     public void postProcessBeanFactory(ConfigurableListableBeanFactory beans) {}
+
+    @Override
+    public int getOrder() {
+        return LOWEST_PRECEDENCE;
+    }
 
     @Override
     public Class<?> getObjectType() {
