@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.gossip.GossipNode;
 import io.gossip.discovery.internal.ProxiedInstance;
 import io.gossip.discovery.internal.ProxiedInstances;
+import io.gossip.testing.FreePorts;
 import java.net.InetAddress;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -82,6 +83,36 @@ class WebServerIT {
                                 .findValuesAsString("__meta_gossip_state"))
                         .isEqualTo(step.getValue()));
             }
+        }
+    }
+
+    /** A gateway's discovery locator would publish any service. */
+    @Test
+    void aStandInWithoutRegistrationOffersItsClientsButNotItself() throws Exception {
+        int port = FreePorts.first();
+        try (ConfigurableApplicationContext agent = start(
+                "--gossip.registration.enabled=false",
+                "--gossip.agent.eureka.enabled=true",
+                "--gossip.agent.eureka.warm-up=0s",
+                "--gossip.agent.eureka.port=" + port)) {
+            URI apps = URI.create("http://127.0.0.1:" + port + "/eureka/apps/");
+            HttpRequest registration = HttpRequest.newBuilder(apps.resolve("LEGACY"))
+                    .header("Content-Type", "application/json")
+                    .POST(BodyPublishers.ofString("""
+                            { "instance": { "instanceId": "a", "app": "LEGACY", "vipAddress": "legacy", "hostName": "web3",
+                              "ipAddr": "10.0.0.7", "status": "UP", "port": { "$": 80, "@enabled": "true" },
+                              "dataCenterInfo": { "name": "MyOwn" } } }"""))
+                    .build();
+            assertThat(http.send(registration, BodyHandlers.discarding()).statusCode())
+                    .isEqualTo(204);
+
+            await().untilAsserted(() -> {
+                assertThat(agent.getBean(GossipNode.class).catalog().services()).containsExactly("legacy");
+                assertThat(http.send(HttpRequest.newBuilder(apps).build(), BodyHandlers.ofString())
+                                .body())
+                        .contains("LEGACY")
+                        .doesNotContain("GOSSIP-AGENT");
+            });
         }
     }
 

@@ -21,6 +21,7 @@ final class GossipRuntimeHints implements RuntimeHintsRegistrar {
             "org.springframework.boot.web.server.context.WebServerApplicationContext",
             "org.springframework.cloud.config.client.ConfigServerInstanceProvider$Function",
             "org.springframework.cloud.gateway.discovery.DiscoveryClientRouteDefinitionLocator",
+            "org.springframework.cloud.gateway.route.RouteDefinitionLocator",
             "org.springframework.cloud.gateway.server.mvc.config.GatewayMvcProperties",
             "org.springframework.cloud.openfeign.FeignClient",
             "org.springframework.web.ErrorResponse",

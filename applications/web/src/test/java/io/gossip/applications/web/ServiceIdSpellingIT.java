@@ -23,6 +23,7 @@ import org.springframework.cloud.client.discovery.composite.reactive.ReactiveCom
 import org.springframework.cloud.gateway.discovery.DiscoveryClientRouteDefinitionLocator;
 import org.springframework.cloud.gateway.discovery.DiscoveryLocatorProperties;
 import org.springframework.cloud.gateway.route.RouteDefinition;
+import org.springframework.cloud.gateway.route.RouteDefinitionLocator;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
@@ -46,8 +47,9 @@ class ServiceIdSpellingIT {
     @Configuration(proxyBeanMethods = false)
     static class Gateway {
 
+        /** Its declared type does not tell that it is a discovery locator. */
         @Bean
-        DiscoveryClientRouteDefinitionLocator locator(ReactiveDiscoveryClient client) {
+        RouteDefinitionLocator locator(ReactiveDiscoveryClient client) {
             return new DiscoveryClientRouteDefinitionLocator(client, new DiscoveryLocatorProperties());
         }
     }

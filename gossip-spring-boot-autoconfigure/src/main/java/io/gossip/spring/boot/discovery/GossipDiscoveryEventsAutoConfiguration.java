@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
@@ -49,9 +50,14 @@ public final class GossipDiscoveryEventsAutoConfiguration {
     }
 
     @Bean
-    ServiceIdSpelling gossipServiceIdSpelling(
+    ServiceIdSpelling gossipServiceIdSpelling(MigrationProperties properties, ListableBeanFactory beans) {
+        return ServiceIdSpelling.of(properties, beans);
+    }
+
+    @Bean
+    SmartInitializingSingleton gossipServiceIdWarning(
             MigrationProperties properties, ListableBeanFactory beans, Environment environment) {
-        return ServiceIdSpelling.choose(properties.upperCaseServiceIds(), beans, environment);
+        return () -> ServiceIdSpelling.warnIfRoutesChange(properties, beans, environment);
     }
 
     @Bean

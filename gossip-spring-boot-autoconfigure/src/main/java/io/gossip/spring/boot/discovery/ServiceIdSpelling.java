@@ -2,8 +2,8 @@ package io.gossip.spring.boot.discovery;
 
 import static io.gossip.spring.boot.internal.BeanTypes.hasBean;
 
+import io.gossip.spring.boot.internal.migration.MigrationProperties;
 import io.gossip.spring.boot.internal.migration.OldProperties;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.cloud.client.ServiceInstance;
@@ -21,7 +21,10 @@ final class ServiceIdSpelling {
 
     static final ServiceIdSpelling AS_OFFERED = new ServiceIdSpelling(false);
 
-    private static final String LOCATOR =
+    /** Any reactive gateway has one. A discovery locator may be declared with this type, too. */
+    private static final String ANY_LOCATOR = "org.springframework.cloud.gateway.route.RouteDefinitionLocator";
+
+    private static final String DISCOVERY_LOCATOR =
             "org.springframework.cloud.gateway.discovery.DiscoveryClientRouteDefinitionLocator";
     private static final String EUREKA_CLIENT = "com.netflix.discovery.EurekaClient";
 
@@ -31,27 +34,24 @@ final class ServiceIdSpelling {
         this.upperCase = upperCase;
     }
 
-    /**
-     * Warns a gateway that comes from Eureka and has not chosen, since its routes change when Eureka's client goes.
-     *
-     * @param upperCase the value of {@code gossip.upper-case-service-ids}
-     */
-    static ServiceIdSpelling choose(@Nullable Boolean upperCase, ListableBeanFactory beans, Environment environment) {
-        if (upperCase != null) {
-            return new ServiceIdSpelling(upperCase);
-        }
-        if (!hasBean(beans, LOCATOR)) {
-            return AS_OFFERED;
-        }
-        boolean hasEureka = hasBean(beans, EUREKA_CLIENT);
-        if (hasEureka || OldProperties.hasAnyForEureka(environment)) {
+    static ServiceIdSpelling of(MigrationProperties properties, ListableBeanFactory beans) {
+        Boolean upperCase = properties.upperCaseServiceIds();
+        return new ServiceIdSpelling(
+                upperCase != null ? upperCase : hasBean(beans, ANY_LOCATOR) && hasBean(beans, EUREKA_CLIENT));
+    }
+
+    /** Warns a gateway that comes from Eureka and has not chosen. Its beans must exist, so that their classes are known. */
+    static void warnIfRoutesChange(MigrationProperties properties, ListableBeanFactory beans, Environment environment) {
+        if (properties.upperCaseServiceIds() == null
+                && hasBean(beans, DISCOVERY_LOCATOR)
+                && (hasBean(beans, EUREKA_CLIENT) || OldProperties.hasAnyForEureka(environment))) {
             LoggerFactory.getLogger(ServiceIdSpelling.class)
-                    .warn("Without Eureka's client, the routes of this gateway's discovery locator change from"
-                            + " /INVENTORY/** to /inventory/**, where they can bypass your own routes and their"
-                            + " filters. Set gossip.upper-case-service-ids=true to keep the routes as they are with"
-                            + " Eureka, or false to accept the change");
+                    .warn("This gateway's discovery locator builds its routes from service ids, which are in capitals"
+                            + " only while it has Eureka's client. Without that client, the route ids change. Unless"
+                            + " lower-case-service-id is set, /INVENTORY/** also becomes /inventory/**, which can bypass"
+                            + " your own routes and their filters. Set gossip.upper-case-service-ids=true to keep"
+                            + " Eureka's routes, or false to accept the change");
         }
-        return new ServiceIdSpelling(hasEureka);
     }
 
     /** The instances of other registries keep their spelling. */

@@ -92,7 +92,7 @@ public final class OldProperties {
                 || (equivalent.startsWith(REGISTRATION) && isSet(REGISTRATION + "enabled=false"))
                 || Stream.concat(Stream.of(equivalent), row.alternatives().stream())
                         .flatMap(property -> setKeys(property).stream())
-                        .anyMatch(set -> key.equals(ANY_KEY) || key.equalsIgnoreCase(set));
+                        .anyMatch(set -> key.equals(ANY_KEY) || set.equals(ANY_KEY) || key.equalsIgnoreCase(set));
     }
 
     /** The keys of a map. Any other property has the one key {@link #ANY_KEY} if it is set. */

@@ -28,9 +28,10 @@ record PropertyEquivalent(
     /** If two rows cover a property, as those for the zone and the metadata do, the first one applies. */
     static final List<PropertyEquivalent> ALL = List.of(
             row("where to look for others", "gossip.seeds")
-                    .eureka("eureka.client.service-url.defaultZone")
+                    .eureka("eureka.client.service-url.*", "eureka.client.use-dns-for-fetching-service-urls=true")
                     .consul("spring.cloud.consul.host", "spring.cloud.consul.port")
-                    .unless("gossip.remote.urls"),
+                    .unless("gossip.remote.urls")
+                    .remark("Applications on one machine need no seeds."),
             row("no start without the registry", "gossip.fail-fast=true")
                     .eureka("eureka.client.should-enforce-fetch-registry-at-init=true")
                     .consul(CONSUL + "fail-fast=true"),
@@ -40,11 +41,14 @@ record PropertyEquivalent(
                     .remark("With `spring.cloud.discovery.enabled=false`, Gossip still offers the service."),
             row("find others, but do not register", "gossip.registration.enabled=false")
                     .eureka("eureka.client.register-with-eureka=false")
-                    .consul(CONSUL + "register=false"),
+                    .consul(
+                            CONSUL + "register=false",
+                            "spring.cloud.consul.service-registry.enabled=false",
+                            "spring.cloud.consul.service-registry.auto-registration.enabled=false"),
             row("name of the service", "gossip.registration.service-name")
                     .eureka("eureka.instance.virtual-host-name", "eureka.instance.appname")
                     .consul(CONSUL + "service-name")
-                    .remark("Use the name that callers use. Consul turns `a.b` and `a_b` into `a-b`; Gossip does not."),
+                    .remark("Choose the name by which others call the service."),
             row("id of the instance", "gossip.registration.instance-id")
                     .eureka("eureka.instance.instance-id")
                     .consul(CONSUL + "instance-id"),
@@ -75,14 +79,18 @@ record PropertyEquivalent(
                     .eureka("eureka.instance.metadata-map.*")
                     .consul(CONSUL + "metadata.*", CONSUL + "tags")
                     .unless("gossip.tags.*")
-                    .remark("It may take 16 KB."),
+                    .remark("It may have up to 16 KB."),
+            row("call the instances with a tag", "spring.cloud.loadbalancer.hint.*")
+                    .consul(CONSUL + "default-query-tag", CONSUL + "server-list-query-tags.*")
+                    .remark("Give these instances the metadata `hint`. If none has it, all are called, so keep"
+                            + " environments apart with `gossip.label`."),
             row("status at the start", "gossip.registration.initial-status").eureka("eureka.instance.initial-status"),
             row("no calls while the health check fails", "gossip.registration.health=all")
                     .eureka("eureka.client.healthcheck.enabled=true")
                     .consul(CONSUL + "query-passing=true"),
             row("credentials", "gossip.encryption.key")
                     .eureka("eureka.client.tls.enabled=true")
-                    .consul(CONSUL + "acl-token", "spring.cloud.consul.tls.key-store-path")
+                    .consul(CONSUL + "acl-token", "spring.cloud.consul.token", "spring.cloud.consul.tls.key-store-path")
                     .unless("gossip.encryption.keyring-file", "gossip.ssl.bundle", "gossip.remote.urls")
                     .remark("It also replaces the user and the password in Eureka's URL."),
             row("when an instance counts as dead", "")

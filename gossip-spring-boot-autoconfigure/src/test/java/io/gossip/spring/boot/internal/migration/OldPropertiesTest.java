@@ -102,6 +102,7 @@ class OldPropertiesTest {
             EUREKA_CLIENT_REGISTER_WITH_EUREKA   | ${REGISTER:false}
             eureka.client.serviceUrl.defaultZone | http://eureka
             EUREKA_CLIENT_SERVICEURL_DEFAULTZONE | http://eureka
+            eureka.client.service-url.zone1      | http://eureka
             EUREKA_INSTANCE_METADATAMAP_TEAM     | red
             spring.cloud.consul.discovery.tags[0]| red
             """)
