@@ -279,6 +279,9 @@ final class ArchitectureRules {
                 // It passes on what Netty asks of a selector provider.
                 .doNotHaveFullyQualifiedName("io.gossip.runtime.netty.OwnSelectors")
                 .and()
+                // It hands its socket to Netty, and asks the socket for what Netty does not tell.
+                .doNotHaveFullyQualifiedName("io.gossip.transport.netty.PacketSocket")
+                .and()
                 // Trust managers and key managers have to override methods with a socket as parameter.
                 .areNotAssignableTo(X509ExtendedTrustManager.class)
                 .and()

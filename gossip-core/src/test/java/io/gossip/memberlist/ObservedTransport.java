@@ -2,6 +2,7 @@ package io.gossip.memberlist;
 
 import io.gossip.transport.ConnectionHandler;
 import io.gossip.transport.Transport;
+import io.gossip.transport.internal.SendBuffer;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
@@ -11,7 +12,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** A transport whose socket can be made to block or to fail, and that keeps a copy of what it sent. */
-public final class ObservedTransport implements Transport {
+public final class ObservedTransport implements Transport, SendBuffer {
 
     /** A packet as handed to the network. */
     @SuppressWarnings("ArrayRecordComponent") // never compared
@@ -29,6 +30,9 @@ public final class ObservedTransport implements Transport {
     Handler handler;
 
     public int maxPacketBytes = Integer.MAX_VALUE;
+
+    /** How many packets may have been sent before the socket has no spare room. */
+    public int spareRoomUpTo = Integer.MAX_VALUE;
 
     ObservedTransport(Transport transport, ObservedLoop loop) {
         this.transport = transport;
@@ -53,6 +57,11 @@ public final class ObservedTransport implements Transport {
     /** From now on everything can be sent again. */
     public void mendSocket() {
         broken = false;
+    }
+
+    @Override
+    public boolean hasSpareRoom() {
+        return sent.size() < spareRoomUpTo;
     }
 
     @Override

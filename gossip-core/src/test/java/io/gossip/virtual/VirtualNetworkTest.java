@@ -54,6 +54,18 @@ class VirtualNetworkTest {
     }
 
     @Test
+    void aPacketThatWaitsForTheSocketIsACopy() {
+        b.start(new Recorder("b"));
+        a.blockIo();
+        ByteBuffer buffer = text("hello");
+        a.send(b.localAddress(), buffer, new Ignoring());
+        buffer.put(0, (byte) 'j');
+        a.unblockIo();
+        time.advance(Duration.ofSeconds(1));
+        assertThat(seen).containsExactly("b got hello from 10.0.0.1");
+    }
+
+    @Test
     void reportsPacketsWhenTheyAreRead() {
         b.start(new Recorder("b"));
         net.onReceipt(packet -> seen.add(packet.to() + " reads"));

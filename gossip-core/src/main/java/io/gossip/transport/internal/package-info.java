@@ -1,4 +1,4 @@
-/** Holds transports that several packages share. Start at {@code Disconnected}, the transport of a node without a network. */
+/** Holds what several packages share about transports. Start at {@code Disconnected}, the transport of a node without a network. */
 @NullMarked
 package io.gossip.transport.internal;
 

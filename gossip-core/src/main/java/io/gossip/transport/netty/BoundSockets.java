@@ -18,10 +18,10 @@ import java.net.InetSocketAddress;
  * A listening TCP socket and a UDP socket on the same port; neither reads until it is told to.
  *
  * @param tcp the listening socket
- * @param udp the socket for sending and receiving packets
+ * @param packets the socket for sending and receiving packets
  * @param address the requested address with the actual port
  */
-record BoundSockets(Channel tcp, Channel udp, InetSocketAddress address) {
+record BoundSockets(Channel tcp, PacketSocket packets, InetSocketAddress address) {
 
     /** How often to try again if a free TCP port is already in use for UDP. */
     private static final int ATTEMPTS = 10;
@@ -59,7 +59,9 @@ record BoundSockets(Channel tcp, Channel udp, InetSocketAddress address) {
             InetSocketAddress found =
                     new InetSocketAddress(wanted.getAddress(), ((InetSocketAddress) tcp.localAddress()).getPort());
             try {
-                return new BoundSockets(tcp, bind(udp(plan), plan, found, "UDP"), found);
+                PacketSocket udp = udp(plan);
+                bind(udp.channel, plan, found, "UDP");
+                return new BoundSockets(tcp, udp, found);
             } catch (BindFailedException e) {
                 tcp.close().awaitUninterruptibly();
                 if (wanted.getPort() != 0 || attempt == ATTEMPTS) {
@@ -69,6 +71,10 @@ record BoundSockets(Channel tcp, Channel udp, InetSocketAddress address) {
         }
     }
 
+    Channel udp() {
+        return packets.channel;
+    }
+
     private static Channel tcp(Plan plan) {
         Channel channel = new NioServerSocketChannel();
         channel.config().setAutoRead(false);
@@ -76,16 +82,17 @@ record BoundSockets(Channel tcp, Channel udp, InetSocketAddress address) {
         return channel;
     }
 
-    private static Channel udp(Plan plan) {
+    private static PacketSocket udp(Plan plan) {
         int unsent = NettyTransport.MAX_UNSENT_PACKET_BYTES;
-        DatagramChannel channel = new NioDatagramChannel();
+        PacketSocket socket = new PacketSocket();
+        DatagramChannel channel = socket.channel;
         channel.config().setAllocator(UnpooledByteBufAllocator.DEFAULT);
         channel.config().setRecvByteBufAllocator(new DatagramBatch(plan.loop.memory()));
         growBuffers(channel, plan.config.receiveBufferBytes());
         channel.config().setAutoRead(false);
         channel.config().setWriteBufferWaterMark(new WriteBufferWaterMark(unsent / 2, unsent));
         channel.pipeline().addLast(plan.packets);
-        return channel;
+        return socket;
     }
 
     /** Requests smaller buffers until the operating system accepts. Linux never refuses, but may provide less. */

@@ -5,6 +5,7 @@ import io.gossip.runtime.LogLimiter;
 import io.gossip.runtime.netty.NettyEventLoop;
 import io.gossip.transport.ConnectionHandler;
 import io.gossip.transport.Transport;
+import io.gossip.transport.internal.SendBuffer;
 import io.netty.buffer.Unpooled;
 import io.netty.buffer.UnpooledByteBufAllocator;
 import io.netty.channel.ChannelException;
@@ -39,7 +40,7 @@ import org.slf4j.LoggerFactory;
  * collecting them would save nothing and would delay probes. If the operating system accepts no more packets, up to
  * {@link #MAX_UNSENT_PACKET_BYTES} are queued; further ones fail.
  */
-public final class NettyTransport implements Transport, Access.Trust {
+public final class NettyTransport implements Transport, Access.Trust, SendBuffer {
 
     private static final Logger log = LoggerFactory.getLogger(NettyTransport.class);
 
@@ -204,10 +205,10 @@ public final class NettyTransport implements Transport, Access.Trust {
             loop.execute(listener::sent);
             return;
         }
-        // Netty copies a heap buffer immediately. The packet is usually sent before this method returns, but the
-        // listener has to be notified later, as specified.
+        // Netty queues the buffer that it is given while the socket is full. The packet is usually sent before this
+        // method returns, but the listener has to be notified later, as specified.
         sockets.udp()
-                .writeAndFlush(new DatagramPacket(Unpooled.wrappedBuffer(packet), to))
+                .writeAndFlush(new DatagramPacket(Unpooled.copiedBuffer(packet), to))
                 .addListener(done -> loop.execute(() -> {
                     if (done.isSuccess()) {
                         listener.sent();
@@ -215,6 +216,11 @@ public final class NettyTransport implements Transport, Access.Trust {
                         listener.failed(done.cause());
                     }
                 }));
+    }
+
+    @Override
+    public boolean hasSpareRoom() {
+        return sockets.packets().hasSpareRoom();
     }
 
     @Override

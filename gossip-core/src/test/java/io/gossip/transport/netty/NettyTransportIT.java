@@ -179,7 +179,11 @@ class NettyTransportIT {
             NettyEventLoop loop = loops.next();
             NettyTransport transport = NettyTransport.bind(loop, address, NettyTransportConfig.defaults());
             CountDownLatch closed = new CountDownLatch(1);
-            loop.execute(() -> transport.close(closed::countDown));
+            loop.execute(() -> {
+                if (transport.hasSpareRoom()) { // uses a second selector
+                    transport.close(closed::countDown);
+                }
+            });
             assertThat(closed.await(TestNode.TIMEOUT_SECONDS, TimeUnit.SECONDS)).isTrue();
         }
     }

@@ -13,6 +13,7 @@ import java.net.Socket;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.NoSuchAlgorithmException;
+import java.util.Arrays;
 import java.util.SplittableRandom;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CountDownLatch;
@@ -59,6 +60,11 @@ final class TestNode implements Transport.Handler {
         this.transport = NettyTransport.bind(loop, new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), config);
     }
 
+    TestNode(NettyEventLoop loop, InetSocketAddress address) {
+        this.loop = loop;
+        this.transport = NettyTransport.bind(loop, address, NettyTransportConfig.defaults());
+    }
+
     TestNode(NettyEventLoop loop, NettyTransportConfig config, int port, QuicConfig quic) {
         this.loop = loop;
         InetSocketAddress address = new InetSocketAddress(InetAddress.getLoopbackAddress(), port);
@@ -83,7 +89,13 @@ final class TestNode implements Transport.Handler {
     }
 
     void send(InetSocketAddress to, byte[] packet) {
-        loop.execute(() -> transport.send(to, ByteBuffer.wrap(packet), new Transport.SendListener() {
+        loop.execute(() -> sendNow(to, packet));
+    }
+
+    /** Must be called on the loop. Overwrites the buffer afterwards, as a node does with its next packet. */
+    void sendNow(InetSocketAddress to, byte[] packet) {
+        byte[] buffer = packet.clone();
+        transport.send(to, ByteBuffer.wrap(buffer), new Transport.SendListener() {
             @Override
             public void sent() {
                 sends.add("sent");
@@ -93,7 +105,8 @@ final class TestNode implements Transport.Handler {
             public void failed(Throwable cause) {
                 sends.add("failed: " + cause.getMessage());
             }
-        }));
+        });
+        Arrays.fill(buffer, (byte) 0);
     }
 
     Stream connect(InetSocketAddress to) {

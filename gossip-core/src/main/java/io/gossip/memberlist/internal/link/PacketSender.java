@@ -4,6 +4,7 @@ import io.gossip.memberlist.BroadcastQueue;
 import io.gossip.memberlist.MemberlistMetrics;
 import io.gossip.memberlist.internal.table.MemberEntry;
 import io.gossip.transport.Transport;
+import io.gossip.transport.internal.SendBuffer;
 import io.gossip.wire.Bytes;
 import io.gossip.wire.Compound;
 import io.gossip.wire.Message;
@@ -106,6 +107,11 @@ public final class PacketSender {
     /** The length of the longest user message that fits into a packet of its own, which has no checksum. */
     public int longestUserMessage() {
         return packetSize - framing.gossipOverhead() - TYPE_BYTES;
+    }
+
+    /** Whether a packet that can wait may be sent now, without taking the room of pings and acks. */
+    public boolean hasSpareRoom() {
+        return !(transport instanceof SendBuffer buffer) || buffer.hasSpareRoom();
     }
 
     /** Sends a message with as many updates as fit into the same packet. */

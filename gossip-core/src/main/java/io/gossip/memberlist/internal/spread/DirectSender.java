@@ -29,13 +29,15 @@ import org.jspecify.annotations.Nullable;
  * Sends news and user messages straight to members. Gossip takes several steps, and in a deployment or a lost zone it has more news than its
  * packets can carry. News that is sent here is gossiped as well, so a lost packet costs time and nothing else.
  *
- * <p>Three rules keep this from overloading a cluster:
+ * <p>Four rules keep this from overloading a cluster:
  *
  * <ul>
  *   <li>News for all members is paid from an allowance, because in an overloaded cluster every node may have some all the time.
  *   <li>No news is sent while members may lack this node's packet key or its certificate, because all of them would ask for it at once.
- *   <li>Packets that members answer leave in slices. The event loop reads the answers to one slice before it sends the next, or they would
- *       overflow the receive buffer of the operating system.
+ *   <li>Packets for many members leave in slices. The event loop answers pings and reads the answers to one slice before it sends the next,
+ *       or they would overflow the receive buffer of the operating system.
+ *   <li>These packets wait while the socket has no {@linkplain PacketSender#hasSpareRoom spare room}, so they do not delay pings and acks.
+ *       Packets for vanished hosts take that room for seconds, so a message for more than a slice of members skips the suspects.
  * </ul>
  *
  * <p>A wrong suspicion also reaches all callers at once, so the refutation takes the same way.
@@ -50,8 +52,11 @@ public final class DirectSender {
     /** Gossip keeps up with the failure of a third of this many members. */
     private static final int SMALL_CLUSTER = 16;
 
-    /** How many messages for all members may follow each other without a pause. One more is kept for a refutation. */
+    /** How many suspicions for all members may follow each other without a pause. One more is kept for a refutation. */
     private static final int BURST = 4;
+
+    /** The same for announcements: enough for a join, the offer of a service, its withdrawal, and five changes in between. */
+    private static final int ANNOUNCEMENTS = 8;
 
     /** What a message costs for each receiver. If all nodes use up their allowances, each gets a hundred such packets a second. */
     private static final long NANOS_PER_RECEIVER = Duration.ofMillis(10).toNanos();
@@ -104,16 +109,16 @@ public final class DirectSender {
                 || !forSuspicions.take(table.memberCount(), burst)) {
             return;
         }
-        for (MemberEntry member : table.entries()) {
-            if (member.state() == NodeState.ALIVE && !member.name.equals(config.name())) {
-                sender.sendAlone(message, member);
-            }
-        }
+        List<String> others = table.entries().stream()
+                .filter(member -> member.state() == NodeState.ALIVE && !member.name.equals(config.name()))
+                .map(member -> member.name)
+                .toList();
+        inSlices(others, to -> sender.sendAlone(message, to));
     }
 
     /** Pays for an announcement of this node to so many members. Returns false if it has announced itself too often lately. */
     public boolean payForAnnouncement(int receivers) {
-        return forAnnouncements.take(receivers, BURST);
+        return forAnnouncements.take(receivers, ANNOUNCEMENTS);
     }
 
     /** Sends members what this node gossips about itself: its announcement, or that it has left. */
@@ -179,6 +184,20 @@ public final class DirectSender {
         streams.get().send(to.socketAddress(), new Message.User(payload), timeout, done);
     }
 
+    /** Whether no packet waits for its slice. */
+    public boolean isIdle() {
+        return waiting.isEmpty();
+    }
+
+    /** Runs a task when the packets that wait now have been sent; at once if there are none. The task must send nothing. */
+    public void whenSent(Runnable task) {
+        if (isIdle()) {
+            task.run();
+        } else {
+            waiting.add(task);
+        }
+    }
+
     /** Drops the packets that wait. */
     public void stop() {
         waiting.clear();
@@ -195,11 +214,12 @@ public final class DirectSender {
         return "no node is known at " + to + ", and requireNodeNames is set";
     }
 
-    /** Sends the first slice at once, unless earlier packets are waiting. Skips members that are unknown when their turn comes. */
+    /** Sends the first slice at once, unless earlier packets are waiting. Looks at each member when its turn comes. */
     private void inSlices(Collection<String> members, Consumer<MemberEntry> send) {
+        boolean few = members.size() <= SLICE;
         members.forEach(name -> waiting.add(() -> {
             MemberEntry member = table.get(name);
-            if (member != null) {
+            if (member != null && (few || member.state() == NodeState.ALIVE)) {
                 send.accept(member);
             }
         }));
@@ -209,9 +229,12 @@ public final class DirectSender {
     }
 
     private void sendSlice() {
-        pause = waiting.size() > SLICE ? loop.schedule(PAUSE_NANOS, this::sendSlice) : null;
-        for (int sent = 0; sent < SLICE && !waiting.isEmpty(); sent++) {
-            waiting.remove().run();
+        try {
+            for (int sent = 0; sent < SLICE && !waiting.isEmpty() && sender.hasSpareRoom(); sent++) {
+                waiting.remove().run();
+            }
+        } finally { // the pause begins after the slice, which may take longer than it
+            pause = waiting.isEmpty() ? null : loop.schedule(PAUSE_NANOS, this::sendSlice);
         }
     }
 

@@ -109,6 +109,62 @@ class DirectSenderTest {
         assertOnlyGossips(peers(20));
     }
 
+    @Test
+    void aSuspicionLeavesInSlices() {
+        crowd(600);
+        rig.parts.direct.accused(suspect("z", 1, "a"));
+        assertThat(rig.transport.sent).hasSize(DirectSender.SLICE);
+        rig.advanceMillis(10);
+        assertThat(rig.transport.sent).hasSize(600);
+    }
+
+    @Test
+    void packetsForAllWaitForSpareRoomAndAcksDoNot() {
+        Peer prober = rig.peer("b");
+        List<String> crowd = crowd(100);
+        rig.transport.spareRoomUpTo = 30;
+        rig.parts.direct.sendOwnState(crowd);
+        rig.advanceMillis(100);
+        assertThat(rig.transport.sent).hasSize(30);
+
+        prober.tells(new Message.Ping(7, "a", null, "b"));
+        rig.advanceMillis(1);
+        assertThat(prober.heard(Message.Ack.class)).hasSize(1);
+
+        rig.transport.spareRoomUpTo = Integer.MAX_VALUE;
+        rig.advanceMillis(5);
+        assertThat(rig.transport.sent).hasSize(101);
+    }
+
+    @Test
+    void aMessageForManySkipsMembersThatAreSuspectedBeforeTheirTurn() {
+        List<String> crowd = crowd(300);
+        rig.parts.direct.sendOwnState(crowd);
+        crowd.subList(290, 300).forEach(name -> rig.intake.suspect(suspect(name, 1, "b")));
+        rig.advanceMillis(5);
+        assertThat(rig.transport.sent).hasSize(290);
+    }
+
+    @Test
+    void aMessageForFewReachesSuspectsToo() {
+        List<String> crowd = crowd(DirectSender.SLICE);
+        rig.intake.suspect(suspect(crowd.get(0), 1, "b"));
+        rig.parts.direct.sendOwnState(crowd);
+        assertThat(rig.transport.sent).hasSize(DirectSender.SLICE);
+    }
+
+    /** Members that do not exist. */
+    private List<String> crowd(int size) {
+        List<String> names =
+                IntStream.range(0, size).mapToObj(i -> "crowd-" + i).toList();
+        for (int i = 0; i < size; i++) {
+            rig.intake.alive(Say.alive(names.get(i), 1, Say.address("10.1." + i / 250 + "." + (1 + i % 250), 7946)));
+        }
+        rig.parts.reachability.stop();
+        rig.transport.sent.clear();
+        return names;
+    }
+
     private void assertOnlyGossips(List<Peer> peers) {
         probe("b", false);
         assertThat(peers).allMatch(peer -> sentAlone(peer).isEmpty());
