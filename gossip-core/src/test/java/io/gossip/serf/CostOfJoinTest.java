@@ -2,9 +2,13 @@ package io.gossip.serf;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gossip.memberlist.Identities;
+import io.gossip.wire.Bytes;
+import io.gossip.wire.Message.Alive;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 
 /** A new node does not gossip the members of a large cluster back to them. */
@@ -18,6 +22,28 @@ class CostOfJoinTest {
     @Test
     void aNewNodeGossipsOnlyAboutItself() {
         form();
+        assertThat(queuedByNewcomer()).isOne();
+    }
+
+    @Test
+    void aNewNodeThatVerifiesNamesGossipsOnlyAboutItself() {
+        form();
+        cluster.identities = new Identities() {
+            @Override
+            public Bytes prove(Alive own) {
+                return Bytes.EMPTY;
+            }
+
+            @Override
+            public boolean isRequired() {
+                return true;
+            }
+
+            @Override
+            public void check(List<Alive> announcements, Consumer<List<String>> objections) {
+                cluster.transport("newcomer").eventLoop().execute(() -> UNCHECKED.check(announcements, objections));
+            }
+        };
         assertThat(queuedByNewcomer()).isOne();
     }
 

@@ -5,10 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.gossip.memberlist.CompositeDelegate;
 import io.gossip.memberlist.DelegateVersions;
 import io.gossip.memberlist.Environment;
+import io.gossip.memberlist.Identities;
 import io.gossip.memberlist.MemberlistConfig;
 import io.gossip.memberlist.MemberlistMetrics;
 import io.gossip.memberlist.MemberlistNode;
 import io.gossip.memberlist.NodeDelegate;
+import io.gossip.memberlist.OwnAddress;
 import io.gossip.memberlist.internal.MemberlistLayer;
 import io.gossip.runtime.Outbox;
 import io.gossip.virtual.VirtualDispatcher;
@@ -38,6 +40,7 @@ public final class VirtualCluster {
     public final VirtualTime time = new VirtualTime();
     public final VirtualNetwork net;
     public MemberlistMetrics metrics = MemberlistMetrics.NONE;
+    public Identities identities = Identities.UNCHECKED;
     private final long seed;
     private final Map<String, VirtualTransport> transports = new LinkedHashMap<>();
     private final Map<String, VirtualDispatcher> dispatchers = new LinkedHashMap<>();
@@ -75,7 +78,9 @@ public final class VirtualCluster {
                 net.resolver(),
                 new SplittableRandom(seed * 1000 + transports.size()),
                 new SplittableRandom(-(seed * 1000 + transports.size())),
-                dispatcher);
+                dispatcher,
+                OwnAddress.FIXED,
+                identities);
     }
 
     /** A member that announces the versions of a Go agent, so that all events are gossiped. Returns the messages that it receives. */

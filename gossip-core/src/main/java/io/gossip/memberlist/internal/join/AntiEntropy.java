@@ -230,12 +230,11 @@ public final class AntiEntropy implements MemberTable.Listener {
         };
         if (hearsay.concerns(theirs.nodes())) {
             intake.mergeChecked(theirs.nodes(), merged);
-            return;
+        } else if (join && knowsNoOther() && isCommonKnowledge(theirs.nodes())) {
+            intake.mergeQuietly(theirs.nodes(), merged);
+        } else {
+            intake.merge(theirs.nodes(), merged);
         }
-        if (join && knowsNoOther() && isCommonKnowledge(theirs.nodes())) {
-            intake.learnQuietly(theirs.nodes());
-        }
-        intake.merge(theirs.nodes(), merged);
     }
 
     private boolean knowsNoOther() {

@@ -95,15 +95,6 @@ public final class Intake {
         }
     }
 
-    /** Accepts the alive nodes of a state without forwarding them. Those that need a proof or consent are left to {@link #merge}. */
-    public void learnQuietly(List<PushPullNode> remote) {
-        for (PushPullNode node : remote) {
-            if (statement(node) instanceof Alive alive && !needsProof(alive) && !admission.needsConsent(alive)) {
-                accept(alive, Origin.COMMON_KNOWLEDGE);
-            }
-        }
-    }
-
     /**
      * Merges another node's state (section 7.7). Nodes that are dead for the other node are only suspected by this one,
      * so that they can refute here as well. This does not confirm an existing suspicion. Messages that need the
@@ -112,13 +103,18 @@ public final class Intake {
      * @param done called when everything has been applied; later, if a part of it has to wait
      */
     public void merge(List<PushPullNode> remote, Runnable done) {
-        merge(remote, new Merge(false, done));
+        merge(remote, new Merge(false, Origin.NEWS, done));
+    }
+
+    /** Like {@link #merge}, but does not forward the announcements, even those that had to wait for a proof or for consent. */
+    public void mergeQuietly(List<PushPullNode> remote, Runnable done) {
+        merge(remote, new Merge(false, Origin.COMMON_KNOWLEDGE, done));
     }
 
     /** Like {@link #merge}, but checks the members that only one of the two nodes lists ({@link Hearsay}). */
     public void mergeChecked(List<PushPullNode> remote, Runnable done) {
         hearsay.askMissing(remote, membership::suspectForgotten);
-        merge(remote, new Merge(true, done));
+        merge(remote, new Merge(true, Origin.NEWS, done));
     }
 
     private void genuine(Alive message) {
@@ -227,12 +223,14 @@ public final class Intake {
     private final class Merge {
 
         private final boolean checked;
+        private final Origin origin;
         private final Runnable done;
         private int openParts = 1;
         private boolean ended;
 
-        Merge(boolean checked, Runnable done) {
+        Merge(boolean checked, Origin origin, Runnable done) {
             this.checked = checked;
+            this.origin = origin;
             this.done = done;
         }
 
@@ -257,7 +255,7 @@ public final class Intake {
                 openParts++;
                 hearsay.check(alive, Intake.this::accept, this::partEnded);
             } else {
-                accept(alive);
+                accept(alive, origin);
             }
         }
 
