@@ -20,6 +20,10 @@ final class Delivery {
 
     long sentNanos;
 
+    /** When the last of the packets left, which takes a while in a large cluster; null until then. */
+    @Nullable
+    Long leftNanos;
+
     /** The Lamport time of the first event. */
     final long time;
 

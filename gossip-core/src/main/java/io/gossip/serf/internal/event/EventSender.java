@@ -213,6 +213,7 @@ public final class EventSender {
         }
         checkLater();
         memberlist.direct().sendToEach(receivers, new Batch(selfName, number, sent.messages).encode());
+        memberlist.direct().whenSent(() -> sent.leftNanos = loop.nanoTime());
     }
 
     private void checkLater() {
@@ -229,7 +230,7 @@ public final class EventSender {
         long now = loop.nanoTime();
         for (Iterator<Delivery> all = inFlight.values().iterator(); all.hasNext(); ) {
             Delivery sent = all.next();
-            if (now - sent.sentNanos < intervalNanos) {
+            if (sent.leftNanos == null || now - sent.leftNanos < intervalNanos) {
                 break;
             }
             all.remove();

@@ -8,9 +8,6 @@ import java.util.Set;
 /** Knows which members this node can send to directly. Nodes of this engine read batches and confirm them; Go's agents do neither. */
 public final class Audience {
 
-    /** In larger clusters, gossip shares the work for events among the nodes. */
-    private static final int MOST_MEMBERS = 2_048;
-
     private final Members members;
     private final boolean hasTimers;
 
@@ -48,7 +45,7 @@ public final class Audience {
 
     /** Whether events go straight to the members. */
     public boolean isDirect() {
-        return getsConfirmations() && members.presentOthers() <= MOST_MEMBERS;
+        return getsConfirmations();
     }
 
     /** Whether members can send confirmations to this node. */

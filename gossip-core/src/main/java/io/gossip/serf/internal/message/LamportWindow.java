@@ -17,9 +17,6 @@ import java.util.function.ToIntFunction;
  */
 public final class LamportWindow<T> {
 
-    /** Real clusters have only a few messages at the same time. The limit bounds the memory that a hostile peer can fill. */
-    private static final int MAX_PER_TIME = 1024;
-
     /** Most bytes of all entries together: more events of full size than a cluster sends in the seconds in which a lost one is repeated. */
     static final int MAX_BYTES = 1 << 23;
 
@@ -57,7 +54,7 @@ public final class LamportWindow<T> {
     /** Adds an entry. Returns false if it is a duplicate or there is no room. */
     public boolean add(long time, T thing) {
         Set<T> same = seen.getOrDefault(time, Set.of());
-        if (same.size() >= MAX_PER_TIME || same.contains(thing) || isBefore(time, firstTime)) {
+        if (same.contains(thing) || isBefore(time, firstTime)) {
             return false;
         }
         long start = start(time, size - 1);

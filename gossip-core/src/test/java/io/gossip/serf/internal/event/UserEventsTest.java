@@ -56,14 +56,14 @@ class UserEventsTest {
 
     @Test
     void anEventCountsAsDroppedIfItIsTooOldOrFindsNoRoomButNotIfItIsADuplicate() throws WireException {
-        for (int i = 0; i < 1_024; i++) {
-            receive(200, "deploy", "v" + i);
-        }
+        receive(200, "deploy", "v0");
         receive(200, "deploy", "v0");
         assertThat(events.keptSince()).isZero();
         receive(72, "deploy", "too old");
         assertThat(events.keptSince()).isEqualTo(73);
-        receive(200, "deploy", "one too many");
+        for (int i = 1; i < 40_000; i++) { // more than the memory holds
+            receive(200, "deploy", "v" + i);
+        }
         receive(71, "deploy", "too old");
         assertThat(events.keptSince()).isEqualTo(201);
     }

@@ -130,7 +130,7 @@ class OwnNewsTest {
     }
 
     @Test
-    void tagsAndALeaveGoStraightToMoreMembersThanEventsDo() {
+    void tagsAndALeaveGoStraightToThousandsOfMembers() {
         int size = 2_100;
         cluster.startSeedOfCrowd(98, size, author.self());
         Serf newcomer = cluster.startWithSeed("newcomer", 99, 98);

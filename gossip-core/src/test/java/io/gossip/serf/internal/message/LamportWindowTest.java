@@ -61,12 +61,21 @@ class LamportWindowTest {
     }
 
     @Test
-    void remembersABoundedNumberOfThingsOfOneTime() {
+    void allMembersOfALargeClusterMaySendAtTheSameTime() {
         int added = 0;
         for (int i = 0; i < 5000; i++) {
             added += window.add(1, "thing " + i) ? 1 : 0;
         }
-        assertThat(added).isEqualTo(1024);
+        assertThat(added).isEqualTo(5000);
+    }
+
+    @Test
+    void remembersABoundedNumberOfThingsOfOneTime() {
+        int added = 0;
+        for (int i = 0; i < 100_000; i++) {
+            added += window.add(1, "thing " + i) ? 1 : 0;
+        }
+        assertThat(added).isLessThan(LamportWindow.MAX_BYTES / LamportWindow.OVERHEAD);
     }
 
     @Test
