@@ -81,6 +81,7 @@ public final class GossipNode implements AutoCloseable {
         this.plan = plan;
         this.memberLog = memberLog;
         this.serf = serf;
+        memberLog.lookAheadIn(serf::members);
         this.catalog = new ServiceCatalog(serf);
         this.keys = resources.keys;
         this.resources = resources;

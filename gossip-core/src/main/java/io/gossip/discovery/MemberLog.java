@@ -9,9 +9,13 @@ import io.gossip.serf.MemberStatus;
 import io.gossip.serf.SerfEvent;
 import io.gossip.wire.Address;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -19,15 +23,27 @@ import org.slf4j.LoggerFactory;
 /**
  * Logs changes of the other members, one line for each event, with the services they offer and the cause:
  * {@code billing at 10.0.0.7:8080 (web3) failed: no answer for 5.2 s, reported by web1, confirmed by web2}.
+ *
+ * <p>The first list of a large cluster gets one line, and its members are logged at the level DEBUG.
  */
 @Internal
 public final class MemberLog implements Consumer<SerfEvent> {
 
     private static final Logger log = LoggerFactory.getLogger(MemberLog.class);
 
+    /** A first list with more members than this is logged in one line. */
+    private static final int FEW = 32;
+
     /** The services of each member that offers any, as last logged. */
     private final Map<String, String> services = new HashMap<>();
 
+    /** The members of the first list whose events are still to come. */
+    private final Set<String> firstList = new HashSet<>();
+
+    /** How many more joins may be the beginning of the first list. A few other new nodes can come before it. */
+    private final AtomicInteger earlyJoins = new AtomicInteger(FEW);
+
+    private volatile Supplier<List<Member>> members = List::of;
     private volatile String self = "";
 
     /** Creates a log with no members. */
@@ -36,10 +52,20 @@ public final class MemberLog implements Consumer<SerfEvent> {
     /**
      * Excludes the events of this node itself, which are logged elsewhere.
      *
-     * @param name this node's name from now on
+     * @param name this node's name from now on, when it starts or restarts
      */
     public void leaveOut(String name) {
         self = name;
+        earlyJoins.set(FEW);
+    }
+
+    /**
+     * Lets this log recognise the first list of a large cluster.
+     *
+     * @param current returns the node's members, including those whose events are still to come
+     */
+    public void lookAheadIn(Supplier<List<Member>> current) {
+        members = current;
     }
 
     /**
@@ -60,7 +86,8 @@ public final class MemberLog implements Consumer<SerfEvent> {
         String before = services.getOrDefault(member.name(), "");
         String who = subject(member);
         switch (type) {
-            case JOIN, LEAVE, FAILED -> log.info("{}", describe(member));
+            case JOIN -> joined(member);
+            case LEAVE, FAILED -> log.info("{}", describe(member));
             case REAP -> log.debug("{} removed from the member list", who);
             case UPDATE -> {
                 if (offered.equals(before)) {
@@ -72,10 +99,28 @@ public final class MemberLog implements Consumer<SerfEvent> {
                 }
             }
         }
+        firstList.remove(member.name());
         if (offered.isEmpty() || type == MemberEvent.Type.REAP) {
             services.remove(member.name());
         } else {
             services.put(member.name(), offered);
+        }
+    }
+
+    private void joined(Member member) {
+        if (earlyJoins.get() > 0) {
+            int logged = FEW - earlyJoins.getAndDecrement();
+            List<Member> all = members.get();
+            if (all.size() - 1 - logged > FEW) {
+                earlyJoins.set(0);
+                all.forEach(listed -> firstList.add(listed.name()));
+                log.info("Found a cluster of {} members", all.size());
+            }
+        }
+        if (firstList.contains(member.name())) {
+            log.debug("{}", describe(member));
+        } else {
+            log.info("{}", describe(member));
         }
     }
 

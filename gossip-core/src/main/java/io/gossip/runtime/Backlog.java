@@ -18,6 +18,9 @@ import org.slf4j.LoggerFactory;
  * events are combined into one for each subject, which waits behind the others. User code that hangs therefore does not
  * exhaust the memory, and learns the current state of every subject when it continues.
  *
+ * <p>The first list of a large cluster brings an event for each member at once, however fast user code is. So the
+ * warning waits until there are more further events than subjects.
+ *
  * <p>Must get all events of a subject from the first one on. Events are added by one thread at a time, and delivered by
  * one task at a time.
  *
@@ -80,6 +83,12 @@ public final class Backlog<E, S> {
 
     private int waiting;
 
+    /** How many events have come since the maximum was reached. */
+    private long surplus;
+
+    /** The most subjects that were known at a time, because they may all end at once, too. */
+    private int mostSubjects;
+
     /** By subject, the combined events beyond the maximum; null if there were none since they were last delivered. */
     private @Nullable Map<String, Sum<E, S>> added;
 
@@ -108,6 +117,8 @@ public final class Backlog<E, S> {
      */
     public boolean add(E event, Executor way) {
         String subject = sums.subject(event);
+        boolean separate;
+        boolean tooSlow;
         synchronized (this) {
             Sum<E, S> before = added == null ? null : added.remove(subject);
             S told = before == null ? known.get(subject) : before.known;
@@ -119,31 +130,39 @@ public final class Backlog<E, S> {
             } else {
                 known.put(subject, state);
             }
-            if (sum == null) {
-                return false;
-            }
-            if (added != null) {
+            mostSubjects = Math.max(mostSubjects, known.size());
+            if (added == null) {
+                if (sum == null) {
+                    return false;
+                }
+                if (waiting < most) {
+                    waiting++;
+                    way.execute(() -> tellOne(sum));
+                    return true;
+                }
+                added = new LinkedHashMap<>();
                 added.put(subject, new Sum<>(told, sum));
-                return before == null;
-            }
-            if (waiting < most) {
-                waiting++;
-                way.execute(() -> tellOne(sum));
+                surplus = 1;
+                way.execute(this::tellSums);
                 return true;
             }
-            added = new LinkedHashMap<>();
-            added.put(subject, new Sum<>(told, sum));
-            way.execute(this::tellSums);
+            if (sum != null) {
+                added.put(subject, new Sum<>(told, sum));
+            }
+            separate = sum != null && before == null;
+            tooSlow = ++surplus > mostSubjects;
         }
-        limiter.log(
-                "behind",
-                "",
-                more -> log.warn(
-                        "More than {} events are waiting, because the application is too slow; further events of each"
-                                + " member are combined into one ({} more like this)",
-                        most,
-                        more));
-        return true;
+        if (tooSlow) {
+            limiter.log(
+                    "behind",
+                    "",
+                    more -> log.warn(
+                            "More than {} events are waiting, because the application is too slow; further events of each"
+                                    + " member are combined into one ({} more like this)",
+                            most,
+                            more));
+        }
+        return separate;
     }
 
     private void tellOne(E event) {

@@ -11,8 +11,10 @@ import io.gossip.serf.MemberStatus;
 import io.gossip.testing.RecordedLog;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class MemberLogTest {
@@ -64,6 +66,41 @@ class MemberLogTest {
                             "billing at 10.0.0.1:8080 (web3) failed",
                             "billing at 10.0.0.1:8080 (web3) joined",
                             "billing at 10.0.0.1:8080 (web3) left");
+        }
+    }
+
+    @Test
+    void theFirstListOfALargeClusterGetsOneLine() {
+        List<Member> members = new ArrayList<>(List.of(member("self", BILLING), member("early", Map.of())));
+        log.leaveOut("self");
+        log.lookAheadIn(() -> members);
+        try (RecordedLog recorded = new RecordedLog()) {
+            members.forEach(member -> log.accept(event(MemberEvent.Type.JOIN, member)));
+            IntStream.range(0, 100).forEach(i -> members.add(member("web" + i, BILLING)));
+            members.subList(2, 102).forEach(member -> log.accept(event(MemberEvent.Type.JOIN, member)));
+            log.accept(event(MemberEvent.Type.LEAVE, member("web3", MemberStatus.LEFT, BILLING)));
+            log.accept(event(MemberEvent.Type.JOIN, member("web3", BILLING)));
+
+            assertThat(recorded.lines())
+                    .filteredOn(line -> line.startsWith("INFO"))
+                    .containsExactly(
+                            "INFO early at 10.0.0.1:7946 joined",
+                            "INFO Found a cluster of 102 members",
+                            "INFO billing at 10.0.0.1:8080 (web3) left",
+                            "INFO billing at 10.0.0.1:8080 (web3) joined");
+        }
+    }
+
+    @Test
+    void aClusterThatGrowsOneByOneGetsALineForEachMember() {
+        List<Member> members = new ArrayList<>(List.of(member("self", BILLING)));
+        log.lookAheadIn(() -> members);
+        try (RecordedLog recorded = new RecordedLog()) {
+            for (int i = 1; i <= 100; i++) {
+                members.add(member("web" + i, BILLING));
+                log.accept(event(MemberEvent.Type.JOIN, members.get(i)));
+            }
+            assertThat(recorded.lines()).hasSize(100).allMatch(line -> line.matches("INFO .* joined"));
         }
     }
 

@@ -128,9 +128,24 @@ class BacklogTest {
     }
 
     @Test
+    void allSubjectsMayBeginAtOnceAndEndAtOnceWithoutAWarning() {
+        try (RecordedLog log = new RecordedLog()) {
+            for (String what : List.of("up", "end")) {
+                for (int i = 0; i < 100; i++) {
+                    add("n" + i, what);
+                }
+                tellAll();
+            }
+            assertThat(told).hasSize(200);
+            assertThat(log.messagesOf("Backlog")).isEmpty();
+        }
+    }
+
+    @Test
     void loggingIsRateLimited() {
         try (RecordedLog log = new RecordedLog()) {
             for (int i = 0; i < 50; i++) {
+                add("a", "" + i);
                 add("a", "" + i);
                 add("a", "" + i);
                 add("a", "" + i);
