@@ -518,8 +518,9 @@ public final class Serf implements AutoCloseable {
      * it missed, up to the last 512. Members that join later get them only with
      * {@link SerfConfig.Builder#replayEvents}.
      *
-     * <p>A cluster carries thousands of events a second. With Go's agents, or with more than 2,048 members, events
-     * spread by gossip, which carries about thirty a second.
+     * <p>A small cluster carries thousands of events a second. The author sends each packet of events to every member,
+     * so the rate falls as the cluster grows. With Go's agents, events spread by
+     * gossip, which carries about thirty a second.
      *
      * <p>The largest event follows from {@link io.gossip.memberlist.MemberlistConfigBuilder#packetSize}, minus the
      * headers and the cluster's label. A larger packet size raises the limit, up to Serf's maximum of 9,216 bytes. A Go
@@ -528,7 +529,7 @@ public final class Serf implements AutoCloseable {
      * @param name the event's name
      * @param payload the event's data, possibly empty. Name and data must fit into a packet together, which leaves about 1,300 bytes
      * @return completes when all members have confirmed the event, apart from those that have left or failed. Go's serf agents confirm
-     *     nothing, nor do the members of a cluster of more than 2,048; for them, it must have been gossiped often enough. Fails with a
+     *     nothing; for them, it must have been gossiped often enough. Fails with a
      *     {@link TimeoutException} if it was not, or if a live member does not get it, because it confirms nothing for a minute, lacks
      *     4,096 other events, has received too many newer ones, or has too many waiting for a listener; the message names the member,
      *     and others may have the event. Fails with an {@link IllegalArgumentException} if it is too long, with a
@@ -565,6 +566,9 @@ public final class Serf implements AutoCloseable {
      *
      * <p>A query for some members is not private. It is gossiped through the whole cluster, and the other members pass
      * it on without calling their handlers.
+     *
+     * <p>If it is addressed to more than 256 members, they put it off for a random time, so that their answers do not
+     * overflow this node's socket: up to a millisecond for each further member, and at most a third of the timeout.
      *
      * @param query the question
      * @return completes when all members have answered that the query is addressed to, or at its timeout; fails with an

@@ -176,6 +176,8 @@ public final class SerfNode {
 
         this.queries = new Queries(
                 name,
+                loop,
+                random,
                 members,
                 config.queryBuffer(),
                 limiter,
@@ -572,6 +574,7 @@ public final class SerfNode {
         state = SerfState.SHUTDOWN;
         timers.values().forEach(Timer::cancel);
         pendingQueries.close();
+        queries.close();
         eventSender.close();
         ownNews.close();
         batches.close();

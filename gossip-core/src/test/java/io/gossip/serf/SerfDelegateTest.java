@@ -47,8 +47,16 @@ class SerfDelegateTest {
     private final List<String> sent = new ArrayList<>();
     private final List<Reason> rejected = new ArrayList<>();
     private final UserEvents userEvents = new UserEvents(8, limiter, () -> true, event -> true);
-    private final Queries queries =
-            new Queries("me", rig.members, 8, limiter, (query, message) -> {}, query -> {}, query -> {});
+    private final Queries queries = new Queries(
+            "me",
+            rig.loop,
+            new SplittableRandom(1),
+            rig.members,
+            8,
+            limiter,
+            (query, message) -> {},
+            query -> {},
+            query -> {});
     private final MemberlistLayer memberlist = memberlist();
     private final Broadcasts broadcasts = new Broadcasts(rig.config, memberlist);
     private final Audience audience = new Audience(rig.config, rig.members);

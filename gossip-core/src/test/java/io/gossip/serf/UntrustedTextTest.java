@@ -17,6 +17,7 @@ import io.gossip.wire.WireException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.SplittableRandom;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -61,8 +62,16 @@ class UntrustedTextTest {
         events.receive(new UserEventMessage(200, "deploy", Bytes.EMPTY, false));
         events.receive(new UserEventMessage(1, FORGED, Bytes.EMPTY, false));
         assertThat(log.messagesOf("UserEvents")).singleElement().asString().contains(SHOWN);
-        Queries queries =
-                new Queries("n2", new Members("n2"), 8, limiter, (query, message) -> {}, query -> {}, query -> {});
+        Queries queries = new Queries(
+                "n2",
+                new VirtualTime().eventLoop(),
+                new SplittableRandom(1),
+                new Members("n2"),
+                8,
+                limiter,
+                (query, message) -> {},
+                query -> {},
+                query -> {});
         queries.receive(query(20, "deploy"));
         queries.receive(query(1, FORGED));
         assertThat(log.messagesOf("Queries")).singleElement().asString().contains(SHOWN);

@@ -30,7 +30,7 @@ enum Way {
     CORRECTION_OF_RETURNER(stub("Corrections.announced")),
     DIRECT_EVENTS(stub("Audience.isDirect")),
     CATCH_UP(stub("CatchUp.add")),
-    DIRECT_QUERIES(tooManyForDirectQueries()),
+    DIRECT_QUERIES(stub("OutgoingQueries.sendDirectly")),
     RELAY_TREE(replace("RelayTree.parent", MethodCall.invoke(named("member")).withArgument(0))),
     DELTAS(emptyList("PageDeltas.encode", 3)),
     LEAVE_CHECK(stub("LeaveCheck.ask")),
@@ -85,19 +85,6 @@ enum Way {
                 .getOnly();
         Change all = replace(method, MethodCall.invoke(empty));
         return new Change(all.className(), all.methods().and(takesArguments(parameters)), all.how());
-    }
-
-    /** Every query seems to be addressed to more members than get it directly. */
-    private static Change tooManyForDirectQueries() {
-        Change at = stub("OutgoingQueries.send");
-        return new Change(
-                at.className(),
-                at.methods().and(takesArguments(3)),
-                (original, methods) -> original.visit(MemberSubstitution.relaxed()
-                        .method(named("size"))
-                        .replaceWithConstant(Integer.MAX_VALUE)
-                        .failIfNoMatch(true)
-                        .on(methods)));
     }
 
     static final class NoFurtherRound {

@@ -11,6 +11,7 @@ import io.gossip.wire.WireException;
 import io.gossip.wire.WireOutput;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 
 /**
  * A question to all or some nodes (3.5).
@@ -21,7 +22,7 @@ import java.util.List;
  * @param port port of the sender, 0 to 65535
  * @param sourceNode name of the sender; empty if unknown
  * @param filters select the nodes that should answer; empty for all nodes
- * @param flags {@link #ACK} and {@link #NO_BROADCAST}
+ * @param flags {@link #ACK}, {@link #NO_BROADCAST} and {@link #spreadOver}
  * @param relayFactor how many other nodes should also forward each response, 0 to 255
  * @param timeoutNanos how long the sender waits for responses
  * @param name the query's name
@@ -73,6 +74,9 @@ public record QueryMessage(
     /** Flag: receivers must not forward the query. */
     public static final long NO_BROADCAST = 2;
 
+    /** The upper half of the flags holds the milliseconds of {@link #spreadOver}. */
+    private static final int SPREAD_SHIFT = 16;
+
     public QueryMessage {
         filters = List.copyOf(filters);
     }
@@ -83,6 +87,22 @@ public record QueryMessage(
 
     public boolean mayBePassedOn() {
         return (flags & NO_BROADCAST) == 0;
+    }
+
+    /** The flags that ask receivers to handle the query at a random moment of so many milliseconds. Go nodes ignore them. */
+    public static long spreadOver(long millis) {
+        return Math.min(millis, 0xFFFF) << SPREAD_SHIFT;
+    }
+
+    /** For how long a receiver may put the query off. Handlers keep at least two thirds of the timeout. */
+    public long spreadNanos() {
+        return Math.min(TimeUnit.MILLISECONDS.toNanos(flags >>> SPREAD_SHIFT), timeoutNanos / 3);
+    }
+
+    /** This query with the timeout that is left after some time. */
+    public QueryMessage after(long nanos) {
+        return new QueryMessage(
+                time, id, ip, port, sourceNode, filters, flags, relayFactor, timeoutNanos - nanos, name, payload);
     }
 
     @Override

@@ -18,6 +18,7 @@ import io.gossip.wire.Bytes;
 import io.gossip.wire.WireException;
 import java.util.Collection;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -28,9 +29,12 @@ import org.slf4j.LoggerFactory;
 /**
  * Sends the queries of this node, and its answers to those of other nodes (serf protocol reference, sections 8.1 to 8.5).
  *
- * <p>A query for at most 256 members goes straight to them, because gossip picks its receivers at random and would
- * rarely hit a few members of a large cluster. The query is gossiped as well, so that it reaches the members that miss
+ * <p>A query goes straight to the members that it is addressed to, because gossip picks its receivers at random, and
+ * has no room for queries during a deployment. The query is gossiped as well, so that it reaches the members that miss
  * the packet.
+ *
+ * <p>The answers of 256 members fit into the receive buffer. For each further member, the answers are {@linkplain Queries
+ * spread} over one more millisecond.
  */
 public final class OutgoingQueries {
 
@@ -75,27 +79,25 @@ public final class OutgoingQueries {
      * @throws IllegalArgumentException if it is too long, or an expression is malformed
      */
     public void send(Query query, BiConsumer<String, Bytes> listener, Consumer<QueryResult> done) {
-        QueryMessage message = message(query, QueryMessage.ACK);
         Set<String> addressed = new HashSet<>();
         try {
-            QueryFilter filter = QueryFilter.decode(message.filters());
+            QueryFilter filter = QueryFilter.decode(QueryFilter.encode(query));
             members.rows().stream()
                     .filter(row -> !row.isGone() && filter.matches(row.name, row.tags()))
                     .forEach(row -> addressed.add(row.name));
         } catch (WireException malformed) {
             throw new IllegalArgumentException("query '" + query.name() + "' has " + malformed.getMessage());
         }
+        long surplus = Math.max(0, addressed.size() - DirectSender.SLICE);
+        QueryMessage message =
+                message(query, QueryMessage.ACK | QueryMessage.spreadOver(surplus * (1 + query.relays())));
         Bytes encoded = message.encode();
         if (!broadcasts.add(Broadcasts.Kind.QUERY, encoded)) {
             throw new IllegalArgumentException("query '" + query.name() + "' does not fit into a packet");
         }
         boolean isVote = query.name().equals(NameVote.QUERY);
-        if (!isVote && addressed.size() <= DirectSender.SLICE) {
-            // Gossip takes several steps. It also reaches members that miss this packet, and the other node in a vote.
-            addressed.stream()
-                    .map(members::get)
-                    .filter(row -> row != null && !members.isSelf(row))
-                    .forEach(row -> send(row.node().address(), encoded));
+        if (!isVote) { // the other node in a vote is reached by gossip
+            sendDirectly(addressed, encoded);
         }
         Set<String> missing = new HashSet<>(query.nodes());
         missing.removeIf(members::isPresent);
@@ -109,6 +111,19 @@ public final class OutgoingQueries {
             queries.skip(message);
         } else {
             queries.receive(message);
+        }
+    }
+
+    /** A query for many members is left to gossip while other packets wait, so that frequent queries cannot pile up. */
+    private void sendDirectly(Set<String> addressed, Bytes query) {
+        List<MemberRow> others = addressed.stream()
+                .map(members::get)
+                .filter(row -> row != null && !members.isSelf(row))
+                .toList();
+        if (others.size() <= DirectSender.SLICE) {
+            others.forEach(row -> send(row.node().address(), query));
+        } else if (memberlist.direct().isIdle()) {
+            memberlist.direct().sendToEach(others.stream().map(row -> row.name).toList(), query);
         }
     }
 

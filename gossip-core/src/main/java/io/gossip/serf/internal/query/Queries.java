@@ -1,6 +1,8 @@
 package io.gossip.serf.internal.query;
 
+import io.gossip.runtime.EventLoop;
 import io.gossip.runtime.LogLimiter;
+import io.gossip.runtime.Timer;
 import io.gossip.serf.internal.member.MemberRow;
 import io.gossip.serf.internal.member.Members;
 import io.gossip.serf.internal.message.LamportClock;
@@ -11,14 +13,20 @@ import io.gossip.serf.internal.message.QueryResponse;
 import io.gossip.wire.Address;
 import io.gossip.wire.Bytes;
 import io.gossip.wire.WireException;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.random.RandomGenerator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Receives queries: detects duplicates, acknowledges those that are addressed to this node, and passes them to the application (serf
  * protocol reference, section 8.3).
+ *
+ * <p>A query for many members is handled at a random moment of the time that its sender {@linkplain QueryMessage#spreadOver asks for}.
+ * Linux's default receive buffer holds about 500 packets, so the sender would lose most answers if they came at once.
  */
 public final class Queries {
 
@@ -27,6 +35,12 @@ public final class Queries {
 
     private static final Logger log = LoggerFactory.getLogger(Queries.class);
 
+    /** How many queries may wait for their moment. Further ones are handled at once. */
+    static final int MOST_PUT_OFF = 256;
+
+    private final EventLoop loop;
+    private final RandomGenerator random;
+    private final Map<QueryMessage, Timer> putOff = new HashMap<>();
     private final Members members;
     private final String selfName;
     private final LamportClock clock = new LamportClock();
@@ -48,6 +62,8 @@ public final class Queries {
      */
     public Queries(
             String selfName,
+            EventLoop loop,
+            RandomGenerator random,
             Members members,
             int buffer,
             LogLimiter limiter,
@@ -55,6 +71,8 @@ public final class Queries {
             Consumer<QueryMessage> internal,
             Consumer<QueryMessage> application) {
         this.selfName = selfName;
+        this.loop = loop;
+        this.random = random;
         this.members = members;
         this.seen = new LamportWindow<>(buffer, id -> Long.BYTES);
         this.limiter = limiter;
@@ -102,12 +120,32 @@ public final class Queries {
             return false;
         }
         if (isForThisNode(query) && Address.isValidIp(query.ip())) {
-            if (query.wantsAck()) {
-                acknowledger.accept(query, QueryResponse.ack(query, selfName).encode());
+            if (query.spreadNanos() > 0 && putOff.size() < MOST_PUT_OFF) {
+                putOff(query, random.nextLong(query.spreadNanos()));
+            } else {
+                handle(query);
             }
-            (query.name().startsWith(INTERNAL) ? internal : application).accept(query);
         }
         return query.mayBePassedOn();
+    }
+
+    private void putOff(QueryMessage query, long nanos) {
+        putOff.put(query, loop.schedule(nanos, () -> {
+            putOff.remove(query);
+            handle(query.after(nanos));
+        }));
+    }
+
+    private void handle(QueryMessage query) {
+        if (query.wantsAck()) {
+            acknowledger.accept(query, QueryResponse.ack(query, selfName).encode());
+        }
+        (query.name().startsWith(INTERNAL) ? internal : application).accept(query);
+    }
+
+    /** Drops the queries that wait, because this node shuts down. */
+    public void close() {
+        putOff.values().forEach(Timer::cancel);
     }
 
     /** Remembers a query of this node that other nodes only should answer. */

@@ -14,9 +14,11 @@ import io.gossip.serf.internal.message.QueryMessage;
 import io.gossip.virtual.VirtualTime;
 import io.gossip.wire.Address;
 import io.gossip.wire.Bytes;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.SplittableRandom;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -27,15 +29,22 @@ class QueriesTest {
     private final List<String> sent = new ArrayList<>();
     private final List<String> asked = new ArrayList<>();
     private final List<String> internal = new ArrayList<>();
+    private final List<Long> timeouts = new ArrayList<>();
+    private final VirtualTime time = new VirtualTime();
     private final Members members = new Members("n2");
     private final Queries queries = new Queries(
             "n2",
+            time.eventLoop(),
+            new SplittableRandom(1),
             members,
             8,
             new LogLimiter(new VirtualTime().eventLoop()),
             (query, message) -> sent.add(Address.of(query.ip(), query.port()) + " " + hex(message)),
             query -> internal.add(query.name()),
-            query -> asked.add(query.name()));
+            query -> {
+                asked.add(query.name());
+                timeouts.add(query.timeoutNanos());
+            });
 
     @BeforeEach
     void joinAsWebServer() {
@@ -133,6 +142,47 @@ class QueriesTest {
                 new QueryMessage(3, 1, hex("7f00"), 7946, "n1", List.of(), QueryMessage.ACK, 0, 1, "load", Bytes.EMPTY);
         assertThat(queries.receive(query)).isTrue();
         assertThat(sent).isEmpty();
+    }
+
+    @Test
+    void queryForManyIsPassedOnAtOnceAndHandledAtARandomMoment() {
+        for (int id = 0; id < 100; id++) {
+            assertThat(queries.receive(spread(id, 200))).isTrue();
+        }
+        assertThat(sent).isEmpty();
+        time.advance(Duration.ofMillis(100));
+        assertThat(asked).hasSizeBetween(35, 65).hasSameSizeAs(sent);
+        time.advance(Duration.ofMillis(100));
+        assertThat(asked).hasSize(100).hasSameSizeAs(sent);
+    }
+
+    @Test
+    void handlersKeepTwoThirdsOfTheTimeoutAndKnowWhatIsLeft() {
+        for (int id = 0; id < 100; id++) {
+            queries.receive(spread(id, 1_000_000));
+        }
+        time.advance(Duration.ofMillis(334));
+        assertThat(timeouts).hasSize(100).allMatch(nanos -> nanos > 666_000_000 && nanos < 1_000_000_000);
+    }
+
+    @Test
+    void aFloodOfQueriesIsNotKept() {
+        for (int id = 0; id < Queries.MOST_PUT_OFF + 10; id++) {
+            queries.receive(spread(id, 200));
+        }
+        assertThat(asked).hasSize(10);
+    }
+
+    @Test
+    void queriesThatWaitEndWithTheNode() {
+        queries.receive(spread(1, 200));
+        queries.close();
+        time.advance(Duration.ofSeconds(1));
+        assertThat(asked).isEmpty();
+    }
+
+    private static QueryMessage spread(long id, long millis) {
+        return query(3, id, QueryMessage.ACK | QueryMessage.spreadOver(millis), List.of());
     }
 
     private static QueryMessage query(long time, long id, long flags, List<Bytes> filters) {
