@@ -110,10 +110,10 @@ final class Crowd implements AutoCloseable {
     private int replaced;
 
     /** Opens the sockets of so many members, in a network whose first two bytes are given. */
-    Crowd(int size, String network, InetSocketAddress subject) throws IOException {
+    Crowd(int size, String network, String subjectIp) throws IOException {
         this.network = network;
         this.services = Math.max(1, size / 50);
-        this.subject = subject;
+        this.subject = new InetSocketAddress(subjectIp, Subject.PORT);
         for (int i = 0; i < size; i++) {
             add();
         }

@@ -1,7 +1,6 @@
 package io.gossip.benchmarks.crowd;
 
 import java.io.IOException;
-import java.net.InetSocketAddress;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -66,7 +65,7 @@ final class CrowdBenchmark {
     }
 
     private static Crowd onLoopback(int size) throws IOException {
-        return new Crowd(size - 1, "127.1", new InetSocketAddress(LOOPBACK, Subject.PORT));
+        return new Crowd(size - 1, "127.1", LOOPBACK);
     }
 
     private static void costs(int size, String engine, Subject subject) throws IOException {
@@ -138,7 +137,7 @@ final class CrowdBenchmark {
                     "for zone in 0 64 128; do ip route add local 10.92.$zone.0/18 dev lo; done",
                     there + "addr add " + host + "/16 dev there",
                     there + "link set there up"));
-            try (Crowd crowd = new Crowd(size - 1, "10.92", new InetSocketAddress(host, Subject.PORT))) {
+            try (Crowd crowd = new Crowd(size - 1, "10.92", host)) {
                 subject.join(host, crowd.seed());
                 Pause.seconds(5);
                 // Linux forgets its neighbours after an idle minute, which need not be waited for.
