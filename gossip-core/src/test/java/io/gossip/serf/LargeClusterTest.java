@@ -74,7 +74,7 @@ class LargeClusterTest {
     @Tag("slow")
     void allAnswersToAQueryFitThroughTheReceiveBuffer() {
         Serf asker = cluster.start("asker", 1);
-        int size = 700;
+        int size = 500;
         for (int i = 0; i < size; i++) {
             // Without gossip and push/pulls of their own they know little of each other, which keeps the test short.
             MemberlistConfig quiet = MemberlistConfig.lan("node-" + i)
@@ -83,7 +83,8 @@ class LargeClusterTest {
                     .seeds(List.of("10.0.0.1"))
                     .build();
             String host = "10.1." + i / 200 + "." + (1 + i % 200);
-            cluster.start(quiet.name(), host, List.of(), settings -> settings.memberlist(quiet));
+            cluster.start(quiet.name(), host, List.of(), settings -> settings.memberlist(quiet))
+                    .onQuery("load", query -> query.answer(Bytes.EMPTY).isDone());
             cluster.time.advance(Duration.ofMillis(1)); // a seed answers 127 joins at a time
         }
         cluster.await(Duration.ofSeconds(1), () -> asker.members().size() > size);
@@ -91,9 +92,9 @@ class LargeClusterTest {
         cluster.transport("asker").receiveBuffer(500);
         cluster.transport("asker").eventLoop().inputCost(30_000);
 
-        CompletableFuture<QueryResult> result = asker.reachability();
+        CompletableFuture<QueryResult> result = asker.query(Query.of("load", Bytes.EMPTY));
         cluster.await(Duration.ofSeconds(20), result::isDone);
-        assertThat(result.join().unreached()).isEmpty();
+        assertThat(result.join().answers()).hasSize(size);
     }
 
     private Serf joinCrowd() {

@@ -26,6 +26,7 @@ final class JavaNode {
 
     private JavaNode() {}
 
+    @SuppressWarnings("FutureReturnValueIgnored") // an answer that fails is missing from the result
     public static void main(String[] none) throws IOException {
         loadClasses();
         System.out.println("ready");
@@ -69,31 +70,26 @@ final class JavaNode {
         }
     }
 
-    @SuppressWarnings("FutureReturnValueIgnored") // the crowd tells what has arrived
     private static Object obey(GossipNode node, String order) {
-        switch (order) {
-            case "heap":
-                return heapBytes();
-            case "query":
-                return node.serf()
+        return switch (order) {
+            case "heap" -> heapBytes();
+            case "query" ->
+                node.serf()
                         .query(Query.of("load", Bytes.EMPTY))
                         .join()
                         .answers()
                         .size();
-            case "rotate":
-                return node.serf()
+            case "rotate" ->
+                node.serf()
                         .clusterKeys()
                         .rotate(Crowd.NEXT_KEY)
                         .join()
                         .failures()
                         .size();
-            case "event":
-                node.serf().sendEvent("refresh", Bytes.of(new byte[200]));
-                return "sent";
-            default:
-                node.serf().changeTags(Map.of("v", order), Set.of());
-                return "changed";
-        }
+            case "event" ->
+                node.serf().sendEvent("refresh", Bytes.of(new byte[200])).isDone();
+            default -> node.serf().changeTags(Map.of("v", order), Set.of()).isDone();
+        };
     }
 
     private static long heapBytes() {
