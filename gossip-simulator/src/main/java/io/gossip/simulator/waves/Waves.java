@@ -33,8 +33,12 @@ final class Waves {
 
     /** Replaces the oldest fifth of the members, except the seed, under new names within a second. */
     static void deploy(Cluster cluster, Row row) {
+        deploy(cluster, cluster.simulation.running().size() / 5, row);
+    }
+
+    /** The same for any number of members. */
+    static void deploy(Cluster cluster, int count, Row row) {
         Simulation simulation = cluster.simulation;
-        int count = simulation.running().size() / 5;
         List<Life> old = simulation.running().subList(1, 1 + count);
         Duration begin = simulation.elapsed();
         Traffic traffic = cluster.count(WAVE);

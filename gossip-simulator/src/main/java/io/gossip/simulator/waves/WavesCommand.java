@@ -9,9 +9,11 @@ import io.gossip.simulator.terminal.ProgressLine;
 import java.io.PrintWriter;
 import java.security.SecureRandom;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -69,6 +71,12 @@ public final class WavesCommand implements Callable<Integer> {
             description = "Numbers of nodes, for instance 30,100,300. Default: ${DEFAULT-VALUE}")
     private List<Integer> nodes;
 
+    @Option(
+            names = "--replaced",
+            paramLabel = "COUNT",
+            description = "Members that the deployment replaces. Default: a fifth")
+    private @Nullable Integer replaced;
+
     @Option(names = "--loss", paramLabel = "SHARE", description = "Share of packets that are lost. Default: none")
     private String loss = "0%";
 
@@ -85,6 +93,9 @@ public final class WavesCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         nodes.forEach(size -> Settings.between("nodes", size, 5, MOST_NODES));
+        if (replaced != null) {
+            Settings.between("replaced", replaced, 1, Collections.min(nodes) / 2);
+        }
         if (Notation.percent(loss) >= 1) {
             throw new ConfigurationException("loss", loss, "less than 100%");
         }
@@ -117,7 +128,7 @@ public final class WavesCommand implements Callable<Integer> {
             case DEPLOYMENT, ZONE, BOTH -> {
                 Row row = new Row(size);
                 if (scenario != Scenario.ZONE) {
-                    Waves.deploy(cluster().formed(size), row);
+                    Waves.deploy(cluster().formed(size), replaced == null ? size / 5 : replaced, row);
                 }
                 if (scenario != Scenario.DEPLOYMENT) {
                     Waves.loseZone(cluster().formed(size), row);

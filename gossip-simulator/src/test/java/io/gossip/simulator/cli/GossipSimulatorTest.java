@@ -99,6 +99,14 @@ class GossipSimulatorTest {
     }
 
     @Test
+    void aDeploymentReplacesAtMostHalfOfTheMembers() {
+        assertThat(execute("waves", "deployment", "--nodes", "10", "--replaced", "5", "--seed", "1"))
+                .isZero();
+        assertThat(execute("waves", "deployment", "--nodes", "10", "--replaced", "6"))
+                .isNotZero();
+    }
+
+    @Test
     void theListOfFaultsExplainsTheirParametersAndFitsATerminal() {
         assertThat(execute("faults")).isZero();
         assertThat(out.toString())
