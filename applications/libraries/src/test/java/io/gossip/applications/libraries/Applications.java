@@ -74,7 +74,7 @@ final class Applications {
 
         @Override
         public Class<?> getObjectType() {
-            return String.class;
+            return application == null ? null : String.class;
         }
     }
 
