@@ -62,6 +62,7 @@ class LaptopIT {
         Program old = java(cluster, Services.class, "old", "8080", CLUSTER, SEEDS, KEY);
         List<Program> agents = List.of(agent(0), agent(1));
         agents.forEach(agent -> awaitLine(agent, "\\(old\\) joined"));
+        agents.forEach(agent -> awaitLine(agent, "Exporting .* on HTTPS port"));
 
         // With all the settings of a member.
         Program shop = java(
