@@ -96,11 +96,11 @@ final class MemberlistValues {
         String timeout = text(values, "probe-timeout");
         Duration intervalInUse = interval.isEmpty() ? defaults.probing().interval() : duration(interval);
         Duration timeoutInUse = timeout.isEmpty() ? defaults.probing().timeout() : duration(timeout);
-        if (!intervalInUse.isZero() && timeoutInUse.compareTo(intervalInUse) > 0) {
+        if (!intervalInUse.isZero() && timeoutInUse.compareTo(intervalInUse) >= 0) {
             throw new ConfigurationException(
                     PREFIX + "probe-timeout",
                     describe(timeout, timeoutInUse),
-                    "at most " + PREFIX + "probe-interval, which is " + describe(interval, intervalInUse));
+                    "shorter than " + PREFIX + "probe-interval, which is " + describe(interval, intervalInUse));
         }
         return settings;
     }

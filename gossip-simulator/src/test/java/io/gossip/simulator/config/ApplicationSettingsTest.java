@@ -143,8 +143,8 @@ class ApplicationSettingsTest {
         push-pull-interval: 1m30s | push-pull-interval is '1m30s', but must be 1s to 10m
         suspicion-multiplier: many | suspicion-multiplier is 'many', but must be 1 to 100
         packet-size: 9001 | packet-size is '9001', but must be 1200 to 9000
-        probe-timeout: 2s | probe-timeout is '2s', but must be at most gossip.memberlist.probe-interval, which is 1000ms (from the profile)
-        probe-interval: 200ms | probe-timeout is 500ms (from the profile), but must be at most gossip.memberlist.probe-interval, which is '200ms'
+        probe-timeout: 2s | probe-timeout is '2s', but must be shorter than gossip.memberlist.probe-interval, which is 1000ms (from the profile)
+        probe-interval: 500ms | probe-timeout is 500ms (from the profile), but must be shorter than gossip.memberlist.probe-interval, which is '500ms'
         """)
     void aTimerThatTheStarterRejectsIsRejected(String entry, String message) {
         assertThatIllegalArgumentException()

@@ -15,9 +15,9 @@ import org.springframework.util.unit.DataSize;
  * @param probeInterval Time between two probes of this node, from 100ms to 1m. The time that a suspect has to answer
  *     is a multiple of it. By default "1s", or "5s" with the profile "wan".
  * @param probeTimeout How long this node waits for the answer to a ping before it asks other members for help, from
- *     50ms to 1m, and at most the probe interval. By default "500ms", "3s" with the profile "wan", or "200ms" with
+ *     50ms to 1m, and shorter than the probe interval. By default "500ms", "3s" with the profile "wan", or "200ms" with
  *     "local".
- * @param suspicionMultiplier How many probe intervals this node waits at least before it declares a silent suspect
+ * @param suspicionMultiplier The minimum number of probe intervals before this node declares a silent suspect
  *     dead, from 1 to 100. The time is doubled at 100 members, and tripled at 1,000. By default "4", "6" with the
  *     profile "wan", or "3" with "local".
  * @param gossipInterval Time between two rounds of gossip, from 50ms to 5s. The default timeout of a query is a

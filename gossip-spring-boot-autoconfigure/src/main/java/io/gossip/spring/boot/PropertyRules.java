@@ -131,7 +131,7 @@ final class PropertyRules {
         }
     }
 
-    /** The core has this rule too, but cannot say which of the two values comes from the profile. */
+    /** The rest of the interval is the time for helpers. The core allows it to be zero, and does not know the profile. */
     private static void checkProbes(MemberlistProperties timers, Profile profile) {
         MemberlistConfigBuilder settings = switch (profile) {
             case LAN -> MemberlistConfig.lan("any");
@@ -141,7 +141,7 @@ final class PropertyRules {
         ProbeConfig defaults = settings.build().probing();
         Duration interval = Objects.requireNonNullElse(timers.probeInterval(), defaults.interval());
         Duration timeout = Objects.requireNonNullElse(timers.probeTimeout(), defaults.timeout());
-        if (timeout.compareTo(interval) <= 0) {
+        if (timeout.compareTo(interval) < 0) {
             return;
         }
         String inProfile = " in the profile " + profile.name().toLowerCase(Locale.ROOT);
@@ -149,12 +149,12 @@ final class PropertyRules {
             throw new ConfigurationException(
                     PROBE_INTERVAL,
                     text(interval),
-                    "at least " + PROBE_TIMEOUT + ", which is " + text(timeout) + inProfile);
+                    "longer than " + PROBE_TIMEOUT + ", which is " + text(timeout) + inProfile);
         }
         throw new ConfigurationException(
                 PROBE_TIMEOUT,
                 text(timeout),
-                "at most " + PROBE_INTERVAL + ", which is " + text(interval)
+                "shorter than " + PROBE_INTERVAL + ", which is " + text(interval)
                         + (timers.probeInterval() == null ? inProfile : ""));
     }
 

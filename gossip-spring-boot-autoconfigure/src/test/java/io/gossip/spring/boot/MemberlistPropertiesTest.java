@@ -116,7 +116,7 @@ class MemberlistPropertiesTest {
     @ValueSource(
             strings = {
                 "probe-interval=100ms probe-timeout=50ms suspicion-multiplier=1 gossip-interval=50ms push-pull-interval=1s packet-size=1200",
-                "probe-interval=1m probe-timeout=1m suspicion-multiplier=100 gossip-interval=5s push-pull-interval=10m packet-size=9000"
+                "probe-interval=1m probe-timeout=59s suspicion-multiplier=100 gossip-interval=5s push-pull-interval=10m packet-size=9000"
             })
     void theEndsOfTheRangesStartANode(String properties) {
         assertThatNoException().isThrownBy(() -> config(properties));
@@ -138,9 +138,9 @@ class MemberlistPropertiesTest {
         push-pull-interval=61s gossip.ssl.bundle=a | push-pull-interval is 61s, but must be 1s to 1m if gossip.ssl.bundle is set
         packet-size=1199 | packet-size is 1199, but must be 1200 to 9000 bytes
         packet-size=4GB | packet-size is 4294967296, but must be 1200 to 9000 bytes
-        probe-timeout=2s | probe-timeout is 2s, but must be at most gossip.memberlist.probe-interval, which is 1s in the profile lan
-        probe-timeout=3s probe-interval=2s | probe-timeout is 3s, but must be at most gossip.memberlist.probe-interval, which is 2s
-        probe-interval=2s gossip.profile=wan | probe-interval is 2s, but must be at least gossip.memberlist.probe-timeout, which is 3s in the profile wan
+        probe-timeout=2s | probe-timeout is 2s, but must be shorter than gossip.memberlist.probe-interval, which is 1s in the profile lan
+        probe-timeout=3s probe-interval=2s | probe-timeout is 3s, but must be shorter than gossip.memberlist.probe-interval, which is 2s
+        probe-interval=3s gossip.profile=wan | probe-interval is 3s, but must be longer than gossip.memberlist.probe-timeout, which is 3s in the profile wan
         """)
     void aValueThatCannotWorkStopsTheStartAndTheEarlyLookUp(String properties, String message) {
         assertThatExceptionOfType(ConfigurationException.class)
