@@ -4,7 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.memberlist.MemberlistConfig;
 import io.gossip.testing.RecordedLog;
+import io.gossip.transport.Transport;
+import io.gossip.transport.internal.SendBuffer;
 import io.gossip.wire.Bytes;
+import io.gossip.wire.Versions;
+import java.lang.reflect.Proxy;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.HashSet;
@@ -51,6 +55,15 @@ class LargeClusterTest {
     }
 
     @Test
+    void theLastMemberHasAWholeIntervalToConfirmALeave() {
+        assertThat(joinCrowd().leave()).isNotDone();
+        cluster.time.advance(Duration.ofMillis(205));
+        assertThat(packets).isBetween(SIZE - 1, SIZE + 100);
+        cluster.time.advance(Duration.ofMillis(100));
+        assertThat(packets).as("with the repetition").isGreaterThan(SIZE * 3 / 2);
+    }
+
+    @Test
     void sevenChangesOfTagsAfterTheJoinGoStraightToAll() {
         Serf node = joinCrowd();
         for (int change = 1; change <= 7; change++) {
@@ -67,6 +80,34 @@ class LargeClusterTest {
         }
         assertAllAreSentAPacket();
         assertThat(packets).isLessThan(SIZE + 100);
+    }
+
+    @Test
+    void aQueryForManyGoNodesIsLeftToGossip() {
+        Member model = cluster.start("model", 3).self();
+        Serf node = joinCrowd(
+                new Member("go", model.address(), Map.of(), MemberStatus.ALIVE, new Versions(1, 5, 2, 2, 5, 4), 1));
+
+        assertThat(node.query(Query.of("load", Bytes.EMPTY))).isNotDone();
+
+        cluster.time.advance(Duration.ofMillis(100));
+        assertThat(packets).isLessThan(100);
+    }
+
+    @Test
+    void aQueryForFewMembersTakesJustTheSpareRoomOfTheSocket() {
+        cluster.wrapper = transport -> (Transport) Proxy.newProxyInstance(
+                getClass().getClassLoader(),
+                new Class<?>[] {Transport.class, SendBuffer.class},
+                (proxy, method, arguments) ->
+                        method.getName().equals("hasSpareRoom") ? packets < 10 : method.invoke(transport, arguments));
+        Serf node = joinCrowd();
+        String[] few = node.members().stream().map(Member::name).limit(30).toArray(String[]::new);
+
+        assertThat(node.query(Query.of("load", Bytes.EMPTY).toNodes(few))).isNotDone();
+
+        cluster.time.advance(Duration.ofMillis(1));
+        assertThat(packets).isBetween(10, 15);
     }
 
     /** The buffer is that of Linux by default. */
@@ -98,7 +139,11 @@ class LargeClusterTest {
     }
 
     private Serf joinCrowd() {
-        cluster.startSeedOfCrowd(1, SIZE, cluster.start("model", 3).self());
+        return joinCrowd(cluster.start("model", 3).self());
+    }
+
+    private Serf joinCrowd(Member model) {
+        cluster.startSeedOfCrowd(1, SIZE, model);
         Serf node = cluster.startWithSeed("node", 2, 1);
         cluster.await(Duration.ofSeconds(1), () -> node.members().size() > SIZE);
         cluster.time.advance(Duration.ofMillis(100));

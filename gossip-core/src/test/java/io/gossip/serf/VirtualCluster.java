@@ -13,6 +13,7 @@ import io.gossip.memberlist.NodeDelegate;
 import io.gossip.memberlist.OwnAddress;
 import io.gossip.memberlist.internal.MemberlistLayer;
 import io.gossip.runtime.Outbox;
+import io.gossip.transport.Transport;
 import io.gossip.virtual.VirtualDispatcher;
 import io.gossip.virtual.VirtualNetwork;
 import io.gossip.virtual.VirtualTime;
@@ -41,6 +42,7 @@ public final class VirtualCluster {
     public final VirtualNetwork net;
     public MemberlistMetrics metrics = MemberlistMetrics.NONE;
     public Identities identities = Identities.UNCHECKED;
+    public UnaryOperator<Transport> wrapper = UnaryOperator.identity();
     private final long seed;
     private final Map<String, VirtualTransport> transports = new LinkedHashMap<>();
     private final Map<String, VirtualDispatcher> dispatchers = new LinkedHashMap<>();
@@ -74,7 +76,7 @@ public final class VirtualCluster {
         dispatchers.put(name, dispatcher);
         return new Environment(
                 transport.eventLoop(),
-                transport,
+                wrapper.apply(transport),
                 net.resolver(),
                 new SplittableRandom(seed * 1000 + transports.size()),
                 new SplittableRandom(-(seed * 1000 + transports.size())),

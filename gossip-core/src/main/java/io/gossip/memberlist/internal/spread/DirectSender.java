@@ -184,6 +184,11 @@ public final class DirectSender {
         streams.get().send(to.socketAddress(), new Message.User(payload), timeout, done);
     }
 
+    /** Whether a packet that is not urgent may be sent now, without taking the room of pings and acks. */
+    public boolean hasSpareRoom() {
+        return sender.hasSpareRoom();
+    }
+
     /** Whether no packet waits for its slice. */
     public boolean isIdle() {
         return waiting.isEmpty();

@@ -142,6 +142,15 @@ public final class OwnNews {
             finish();
             return;
         }
+        // In a large cluster, sending takes longer than the wait.
+        direct.whenSent(() -> {
+            if (onKnown != null) {
+                repeatLater(attempts);
+            }
+        });
+    }
+
+    private void repeatLater(int attempts) {
         repetition = loop.schedule(attempts * intervalNanos, () -> {
             if (attempts == ATTEMPTS) {
                 finish();

@@ -114,16 +114,36 @@ public final class OutgoingQueries {
         }
     }
 
-    /** A query for many members is left to gossip while other packets wait, so that frequent queries cannot pile up. */
+    /**
+     * A query for many members is left to gossip while other packets wait, so that frequent queries cannot pile up. Go nodes
+     * get it by gossip alone, which spreads their answers a little.
+     */
     private void sendDirectly(Set<String> addressed, Bytes query) {
         List<MemberRow> others = addressed.stream()
                 .map(members::get)
                 .filter(row -> row != null && !members.isSelf(row))
                 .toList();
         if (others.size() <= DirectSender.SLICE) {
-            others.forEach(row -> send(row.node().address(), query));
+            sendWhileThereIsRoom(others, query);
         } else if (memberlist.direct().isIdle()) {
-            memberlist.direct().sendToEach(others.stream().map(row -> row.name).toList(), query);
+            memberlist
+                    .direct()
+                    .sendToEach(
+                            others.stream()
+                                    .filter(MemberRow::readsBatches)
+                                    .map(row -> row.name)
+                                    .toList(),
+                            query);
+        }
+    }
+
+    /** Packets for vanished hosts stay in the socket for seconds, so frequent queries would crowd out the acks. */
+    private void sendWhileThereIsRoom(Collection<MemberRow> rows, Bytes query) {
+        for (MemberRow row : rows) {
+            if (!memberlist.direct().hasSpareRoom()) {
+                return;
+            }
+            send(row.node().address(), query);
         }
     }
 
@@ -136,12 +156,9 @@ public final class OutgoingQueries {
     void ask(Collection<MemberRow> some, Query query, BiConsumer<String, Bytes> listener, Runnable done) {
         QueryMessage message = message(query, QueryMessage.NO_BROADCAST);
         queries.skip(message);
-        Bytes encoded = message.encode();
+        sendWhileThereIsRoom(some, message.encode());
         Set<String> names = new HashSet<>();
-        for (MemberRow row : some) {
-            names.add(row.name);
-            send(row.node().address(), encoded);
-        }
+        some.forEach(row -> names.add(row.name));
         pending.add(message, names, listener, result -> done.run());
     }
 

@@ -207,7 +207,7 @@ function showViews({ present, views, agreeing, news }) {
     line(agreeing === present.length ? "ok" : "off", present.length === 1 ? "This node is the only member" : agreeing + " of " + present.length + " members see this list"),
     ...differing.map(([count, list]) => line("warn", sentence(list, "sees", "see") + " another list, of " + count + " members")),
     silent.length > 0 && line("off", sentence(silent, "did", "did") + " not answer"),
-    unasked > 0 && line("off", unasked + " not asked: they joined just now, or run Go"),
+    unasked > 0 && line("off", unasked + " not asked: they joined just now or run Go, or the cluster is so large that a sample is asked"),
     news && line("ok", "The last change, of " + news.member + ", reached all after " + duration(news.millis)));
 }
 
