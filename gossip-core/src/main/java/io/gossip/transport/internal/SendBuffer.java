@@ -2,7 +2,7 @@ package io.gossip.transport.internal;
 
 /**
  * A transport whose packets can pile up in the operating system. Linux keeps a packet for a vanished host on the same subnet for three
- * seconds, while it asks for the host's hardware address. A few hundred such packets fill a socket, which then sends to nobody.
+ * seconds, while it asks for the host's hardware address. A few hundred such packets fill a socket, which then sends to no host.
  */
 public interface SendBuffer {
 
