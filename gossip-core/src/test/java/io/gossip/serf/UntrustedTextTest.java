@@ -82,13 +82,13 @@ class UntrustedTextTest {
         Member member = new Member(
                 FORGED,
                 Address.of(Bytes.of(new byte[] {10, 0, 0, 2}), 7946),
-                Map.of("key", FORGED),
+                Map.of("team", FORGED),
                 MemberStatus.ALIVE,
                 new Versions(1, 5, 2, 0, 0, 0),
                 1);
         String shown = new MemberEvent(MemberEvent.Type.JOIN, member).toString();
         assertThat(List.of(shown)).allMatch(UntrustedTextTest::isOneLine);
-        assertThat(shown).contains("name=" + SHOWN, "key=" + SHOWN);
+        assertThat(shown).contains("name=" + SHOWN, "team=" + SHOWN);
     }
 
     private static QueryMessage query(long time, String name) {
