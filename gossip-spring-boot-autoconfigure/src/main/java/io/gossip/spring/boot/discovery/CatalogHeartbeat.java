@@ -48,10 +48,10 @@ final class CatalogHeartbeat implements SmartLifecycle, DisposableBean {
     private static final Set<String> REPORTS = Set.of(SelfReport.UNHEALTHY, SelfReport.FAILING, SelfReport.WARMTH);
 
     /**
-     * Added to the counter. Eureka and Consul count too, and a listener ignores a heartbeat with the value of the last
-     * one, whichever registry has published it.
+     * Added to the counter once another registry has published a heartbeat. Eureka and Consul count too, and a listener
+     * ignores a heartbeat with the value of the last one, whichever registry has published it.
      */
-    static final long BEYOND_OTHER_COUNTERS = 1L << 62;
+    private static final long BEYOND_OTHER_COUNTERS = 1L << 62;
 
     private final ServiceCatalog catalog;
     private final SpareLists spare;
@@ -60,11 +60,12 @@ final class CatalogHeartbeat implements SmartLifecycle, DisposableBean {
     private final ThreadPoolExecutor thread = DaemonThreadFactory.executor("gossip-heartbeat", 1, 1);
 
     private final UserCode listeners = new UserCode(System::nanoTime);
-    private final ApplicationListener<ApplicationEvent> afterOtherListeners = this::repeatAfter;
+    private final ApplicationListener<ApplicationEvent> afterOtherListeners = this::observe;
     private final AtomicBoolean repeats = new AtomicBoolean();
     private Catalog announced = Catalog.EMPTY;
     private SpareLists.Lists announcedSpare;
     private long changes;
+    private volatile long offset;
 
     /** Whether the members changed during the last heartbeat, so that its listeners may have read anything. */
     private boolean overtaken;
@@ -107,8 +108,10 @@ final class CatalogHeartbeat implements SmartLifecycle, DisposableBean {
         thread.execute(this::beat);
     }
 
-    private void repeatAfter(ApplicationEvent event) {
-        if (event instanceof ApplicationReadyEvent || event instanceof InstanceRegisteredEvent) {
+    private void observe(ApplicationEvent event) {
+        if (event instanceof HeartbeatEvent && !equals(event.getSource())) {
+            offset = BEYOND_OTHER_COUNTERS;
+        } else if (event instanceof ApplicationReadyEvent || event instanceof InstanceRegisteredEvent) {
             repeats.set(true);
             thread.execute(this::beat);
         }
@@ -140,7 +143,7 @@ final class CatalogHeartbeat implements SmartLifecycle, DisposableBean {
     }
 
     private void publishHeartbeat() {
-        long value = BEYOND_OTHER_COUNTERS + ++changes;
+        long value = offset + ++changes;
         listeners.run("A listener for HeartbeatEvent", () -> context.publishEvent(new HeartbeatEvent(this, value)));
     }
 

@@ -56,7 +56,7 @@ class CatalogHeartbeatTest {
             if (event instanceof HeartbeatEvent beat) {
                 hangs.acquireUninterruptibly();
                 hangs.release();
-                beats.add((Long) beat.getValue() - CatalogHeartbeat.BEYOND_OTHER_COUNTERS);
+                beats.add(beat.getValue());
                 if (beats.size() == 1) {
                     throw new IllegalStateException("a listener that fails, on purpose");
                 }
@@ -92,7 +92,6 @@ class CatalogHeartbeatTest {
     @Test
     void aListenerNeverTakesAHeartbeatForARepetitionOfEurekas() throws Exception {
         HeartbeatMonitor monitor = new HeartbeatMonitor();
-        monitor.update(1L);
         List<Boolean> noticed = new CopyOnWriteArrayList<>();
         context.addApplicationListener(event -> {
             if (event instanceof HeartbeatEvent beat) {
@@ -102,9 +101,10 @@ class CatalogHeartbeatTest {
         beats.add("so that the first listener does not fail");
         heartbeat.start();
 
+        context.publishEvent(new HeartbeatEvent("Eureka", 1L));
         change(billing);
 
-        await().untilAsserted(() -> assertThat(noticed).containsExactly(true));
+        await().untilAsserted(() -> assertThat(noticed).containsExactly(true, true));
     }
 
     @Test
