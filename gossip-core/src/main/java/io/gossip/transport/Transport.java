@@ -104,6 +104,16 @@ public interface Transport {
     void send(InetSocketAddress to, ByteBuffer packet, SendListener listener);
 
     /**
+     * Whether a packet that can wait should be sent now. Linux keeps a packet for a vanished host of the same subnet in
+     * the socket for three seconds, so a message for thousands of members could leave no room for pings and acks.
+     *
+     * @return false if the remaining room should be kept for pings and acks; true unless overridden
+     */
+    default boolean hasSpareRoom() {
+        return true;
+    }
+
+    /**
      * The size up to which packets for an address should be filled with updates. A larger message is still sent.
      *
      * @param to a resolved address

@@ -31,6 +31,11 @@ record CountingTransport(Transport network, LongAdder sent) implements Transport
     }
 
     @Override
+    public boolean hasSpareRoom() {
+        return network.hasSpareRoom();
+    }
+
+    @Override
     public void connect(InetSocketAddress to, long timeoutNanos, ConnectionHandler handler) {
         network.connect(to, timeoutNanos, handler);
     }

@@ -2,7 +2,6 @@ package io.gossip.memberlist;
 
 import io.gossip.transport.ConnectionHandler;
 import io.gossip.transport.Transport;
-import io.gossip.transport.internal.SendBuffer;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
@@ -12,7 +11,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** A transport whose socket can be made to block or to fail, and that keeps a copy of what it sent. */
-public final class ObservedTransport implements Transport, SendBuffer {
+public final class ObservedTransport implements Transport {
 
     /** A packet as handed to the network. */
     @SuppressWarnings("ArrayRecordComponent") // never compared

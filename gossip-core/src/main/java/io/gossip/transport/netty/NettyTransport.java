@@ -5,7 +5,6 @@ import io.gossip.runtime.LogLimiter;
 import io.gossip.runtime.netty.NettyEventLoop;
 import io.gossip.transport.ConnectionHandler;
 import io.gossip.transport.Transport;
-import io.gossip.transport.internal.SendBuffer;
 import io.netty.buffer.Unpooled;
 import io.netty.buffer.UnpooledByteBufAllocator;
 import io.netty.channel.ChannelException;
@@ -40,7 +39,7 @@ import org.slf4j.LoggerFactory;
  * collecting them would save nothing and would delay probes. If the operating system accepts no more packets, up to
  * {@link #MAX_UNSENT_PACKET_BYTES} are queued; further ones fail.
  */
-public final class NettyTransport implements Transport, Access.Trust, SendBuffer {
+public final class NettyTransport implements Transport, Access.Trust {
 
     private static final Logger log = LoggerFactory.getLogger(NettyTransport.class);
 

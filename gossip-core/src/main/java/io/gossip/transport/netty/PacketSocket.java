@@ -16,10 +16,14 @@ import org.jspecify.annotations.Nullable;
  */
 final class PacketSocket {
 
+    /** Asking Linux takes almost as long as sending a packet, and the other half of the buffer holds many more. */
+    private static final int PACKETS_PER_CHECK = 8;
+
     final NioDatagramChannel channel;
 
     private final DatagramChannel socket;
     private @Nullable Selector selector;
+    private int packetsSinceCheck;
 
     PacketSocket() {
         try {
@@ -35,8 +39,15 @@ final class PacketSocket {
         if (!channel.isOpen()) {
             return true; // sending reports it
         }
+        if (channel.bytesBeforeUnwritable() < channel.config().getWriteBufferHighWaterMark()) {
+            return false;
+        }
         try {
-            return channel.bytesBeforeUnwritable() >= channel.config().getWriteBufferHighWaterMark() && isWritable();
+            if (packetsSinceCheck == 0 && !isWritable()) {
+                return false;
+            }
+            packetsSinceCheck = (packetsSinceCheck + 1) % PACKETS_PER_CHECK;
+            return true;
         } catch (IOException noFileDescriptors) {
             return true; // the packets matter more than the room
         }

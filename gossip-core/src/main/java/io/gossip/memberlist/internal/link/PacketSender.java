@@ -4,7 +4,6 @@ import io.gossip.memberlist.BroadcastQueue;
 import io.gossip.memberlist.MemberlistMetrics;
 import io.gossip.memberlist.internal.table.MemberEntry;
 import io.gossip.transport.Transport;
-import io.gossip.transport.internal.SendBuffer;
 import io.gossip.wire.Bytes;
 import io.gossip.wire.Compound;
 import io.gossip.wire.Message;
@@ -111,7 +110,7 @@ public final class PacketSender {
 
     /** Whether a packet that can wait may be sent now, without taking the room of pings and acks. */
     public boolean hasSpareRoom() {
-        return !(transport instanceof SendBuffer buffer) || buffer.hasSpareRoom();
+        return transport.hasSpareRoom();
     }
 
     /** Sends a message with as many updates as fit into the same packet. */
