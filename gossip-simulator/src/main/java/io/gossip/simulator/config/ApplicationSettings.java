@@ -83,7 +83,8 @@ public final class ApplicationSettings {
     public NodeSettings apply(NodeSettings profile) {
         String label = values.getOrDefault("gossip.label", "");
         boolean compression = flag("gossip.compression", true);
-        NodeSettings tagged = withTags(MemberlistValues.apply(profile, values));
+        NodeSettings tagged =
+                withTags(MemberlistValues.apply(profile, values, spring.containsKey("gossip.ssl.bundle")));
         String what = "meta of " + tagged.meta().length() + " bytes"
                 + (label.isEmpty() ? "" : ", label '" + label + "'")
                 + (compression ? "" : ", no compression");

@@ -38,7 +38,8 @@ final class MemberlistValues {
             try {
                 value = parser.apply(text);
             } catch (IllegalArgumentException | DateTimeParseException | ArithmeticException malformed) {
-                throw invalid(text);
+                throw new ConfigurationException(
+                        property(), "'" + text + "'", min + " to " + max + ", written with a whole number");
             }
             if (value.compareTo(parser.apply(min)) < 0 || value.compareTo(parser.apply(max)) > 0) {
                 throw invalid(text);
@@ -81,15 +82,21 @@ final class MemberlistValues {
     /**
      * Replaces the values of a profile by those that are set.
      *
+     * @param certified whether the application has a certificate
      * @throws ConfigurationException naming the property, its invalid value and what is allowed
      */
-    static NodeSettings apply(NodeSettings profile, Map<String, String> values) {
+    static NodeSettings apply(NodeSettings profile, Map<String, String> values, boolean certified) {
         NodeSettings settings = profile;
         for (Value<?> value : ALL) {
             String text = text(values, value.name());
             if (!text.isEmpty()) {
                 settings = value.apply(settings, text);
             }
+        }
+        String pushPull = text(values, "push-pull-interval");
+        if (certified && !pushPull.isEmpty() && duration(pushPull).compareTo(Duration.ofMinutes(1)) > 0) {
+            throw new ConfigurationException(
+                    PREFIX + "push-pull-interval", "'" + pushPull + "'", "1s to 1m if gossip.ssl.bundle is set");
         }
         MemberlistConfig defaults = profile.memberlist().apply("any").build();
         String interval = text(values, "probe-interval");

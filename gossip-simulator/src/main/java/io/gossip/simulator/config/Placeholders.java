@@ -7,7 +7,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Replaces {@code ${NAME}} and {@code ${NAME:default}} as Spring does, first from the file itself, then from the environment. */
+/** Replaces {@code ${NAME}} and {@code ${NAME:default}} as Spring does, first from the environment, then from the file itself. */
 record Placeholders(UnaryOperator<@Nullable String> file, UnaryOperator<@Nullable String> environment) {
 
     private static final Pattern INNERMOST = Pattern.compile("\\$\\{([^${}:]+)(?::([^{}]*))?}");
@@ -38,13 +38,10 @@ record Placeholders(UnaryOperator<@Nullable String> file, UnaryOperator<@Nullabl
     }
 
     private @Nullable String lookUp(String name) {
-        String here = file.apply(name);
-        if (here != null) {
-            return here;
+        String value = environment.apply(name);
+        if (value == null) {
+            value = environment.apply(name.replace('.', '_').replace("-", "").toUpperCase(Locale.ROOT));
         }
-        String exact = environment.apply(name);
-        return exact != null
-                ? exact
-                : environment.apply(name.replace('.', '_').replace("-", "").toUpperCase(Locale.ROOT));
+        return value != null ? value : file.apply(name);
     }
 }

@@ -139,9 +139,9 @@ class ApplicationSettingsTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
         probe-interval: 5 | probe-interval is '5', but must be 100ms to 1m
-        probe-interval: 1.5s | probe-interval is '1.5s', but must be 100ms to 1m
-        push-pull-interval: 1m30s | push-pull-interval is '1m30s', but must be 1s to 10m
-        suspicion-multiplier: many | suspicion-multiplier is 'many', but must be 1 to 100
+        probe-interval: 1.5s | probe-interval is '1.5s', but must be 100ms to 1m, written with a whole number
+        push-pull-interval: 1m30s | push-pull-interval is '1m30s', but must be 1s to 10m, written with a whole number
+        suspicion-multiplier: many | suspicion-multiplier is 'many', but must be 1 to 100, written with a whole number
         packet-size: 9001 | packet-size is '9001', but must be 1200 to 9000
         probe-timeout: 2s | probe-timeout is '2s', but must be shorter than gossip.memberlist.probe-interval, which is 1000ms (from the profile)
         probe-interval: 500ms | probe-timeout is 500ms (from the profile), but must be shorter than gossip.memberlist.probe-interval, which is '500ms'
@@ -150,6 +150,23 @@ class ApplicationSettingsTest {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> apply("gossip.memberlist." + entry))
                 .withMessage("gossip.memberlist." + message);
+    }
+
+    @Test
+    void aCertificateLimitsThePushPullIntervalAsInTheStarter() {
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> apply("gossip: {memberlist.push-pull-interval: 2m, ssl.bundle: cluster}"))
+                .withMessageEndingWith("is '2m', but must be 1s to 1m if gossip.ssl.bundle is set");
+    }
+
+    @Test
+    void aPlaceholderPrefersTheEnvironmentToTheFile() throws IOException {
+        MemberlistConfig node = apply("{cluster: green, gossip.label: '${cluster}'}")
+                .memberlist()
+                .apply("n1")
+                .build();
+
+        assertThat(node.framing().label()).isEqualTo("blue");
     }
 
     @Test
