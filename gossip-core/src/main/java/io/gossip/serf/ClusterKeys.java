@@ -16,7 +16,7 @@ import java.util.function.Supplier;
 
 /**
  * Changes the encryption keys of all members, also of Go's serf agents, without an interruption. Every method returns what each member has
- * answered, and may be repeated. The futures fail with an {@link IllegalStateException} unless all messages of this node are encrypted and
+ * answered, and may be repeated. Silent members are asked again, and those that leave meanwhile do not count. The futures fail with an {@link IllegalStateException} unless all messages of this node are encrypted and
  * it rejects unencrypted ones.
  */
 public final class ClusterKeys {
@@ -62,7 +62,7 @@ public final class ClusterKeys {
      * Adds a key to all members, which can then read messages that are encrypted with it.
      *
      * @param key 16, 24 or 32 bytes
-     * @return completes when all members have answered, or at the query's timeout
+     * @return completes when all members have answered, or the silent ones have been given up
      */
     public CompletableFuture<KeyResult> install(Bytes key) {
         return ask(Operation.INSTALL, key);
@@ -72,7 +72,7 @@ public final class ClusterKeys {
      * Lets all members encrypt with a key.
      *
      * @param key an installed key
-     * @return completes when all members have answered, or at the query's timeout
+     * @return completes when all members have answered, or the silent ones have been given up
      */
     public CompletableFuture<KeyResult> use(Bytes key) {
         return ask(Operation.USE, key);
@@ -82,7 +82,7 @@ public final class ClusterKeys {
      * Removes a key from all members. A member that encrypts with it refuses.
      *
      * @param key any key
-     * @return completes when all members have answered, or at the query's timeout
+     * @return completes when all members have answered, or the silent ones have been given up
      */
     public CompletableFuture<KeyResult> remove(Bytes key) {
         return ask(Operation.REMOVE, key);
@@ -91,7 +91,7 @@ public final class ClusterKeys {
     /**
      * Lists the keys of all members.
      *
-     * @return completes when all members have answered, or at the query's timeout
+     * @return completes when all members have answered, or the silent ones have been given up
      */
     public CompletableFuture<KeyResult> list() {
         return ask(Operation.LIST, Bytes.EMPTY);
@@ -102,7 +102,7 @@ public final class ClusterKeys {
             return CompletableFuture.failedFuture(new IllegalStateException(KeyQueries.UNPROTECTED));
         }
         Query query = Query.of(operation.query(), KeyQueries.encodeRequest(key));
-        return serf.ask(query, (member, answer) -> {}).thenApply(this::read);
+        return serf.askAndRepeat(query).thenApply(this::read);
     }
 
     private KeyResult read(QueryResult result) {
@@ -110,12 +110,17 @@ public final class ClusterKeys {
         Map<String, String> warnings = new HashMap<>();
         Map<String, List<Bytes>> keys = new HashMap<>();
         for (Member member : serf.members()) {
-            if (member.status() == MemberStatus.FAILED) {
+            if (member.status() == MemberStatus.LEAVING || member.status() == MemberStatus.LEFT) {
+                continue;
+            }
+            if (result.unanswered().contains(member.name())) {
+                failures.put(member.name(), "no answer");
+            } else if (result.unreached().contains(member.name())) {
+                failures.put(member.name(), "not reached");
+            } else if (member.status() == MemberStatus.FAILED) {
                 failures.put(member.name(), "the member has failed");
             }
         }
-        result.unanswered().forEach(member -> failures.put(member, "no answer"));
-        result.unreached().forEach(member -> failures.put(member, "not reached"));
         result.answers().forEach((member, payload) -> {
             try {
                 Answer answer = KeyQueries.decodeAnswer(payload);

@@ -620,8 +620,13 @@ public final class Serf implements AutoCloseable {
         return ask(Query.of(Queries.INTERNAL + "ping", Bytes.EMPTY), (member, answer) -> {});
     }
 
+    /** Sends a query that members may handle twice, and repeats it to those that stay silent. */
+    CompletableFuture<QueryResult> askAndRepeat(Query query) {
+        return submit((engine, promise) -> engine.node.queries().sendAndRepeat(query, promise::complete));
+    }
+
     /** Sends a query, also one to serf itself. */
-    CompletableFuture<QueryResult> ask(Query query, BiConsumer<String, Bytes> listener) {
+    private CompletableFuture<QueryResult> ask(Query query, BiConsumer<String, Bytes> listener) {
         return submit((engine, promise) -> engine.node
                 .queries()
                 .send(

@@ -83,6 +83,37 @@ class ClusterKeysTest {
     }
 
     @Test
+    void aMemberWhoseAnswerIsLostIsAskedAgain() {
+        cluster.net.blockPacketsOneWay(
+                cluster.transport("unsaved").localAddress(),
+                cluster.transport("saved").localAddress());
+        CompletableFuture<KeyResult> installed = saved.clusterKeys().install(NEW);
+        cluster.time.advance(Duration.ofSeconds(4));
+        cluster.net.heal();
+
+        assertThat(result(installed).failures()).isEmpty();
+        assertThat(installed.join().warnings()).containsOnlyKeys("unsaved");
+    }
+
+    @Test
+    void aMemberThatStaysSilentIsAFailure() {
+        cluster.net.blockPackets(
+                cluster.transport("unsaved").localAddress(),
+                cluster.transport("saved").localAddress());
+
+        assertThat(result(saved.clusterKeys().install(NEW)).failures()).isEqualTo(Map.of("unsaved", "not reached"));
+    }
+
+    @Test
+    void aMemberThatLeavesMeanwhileIsNoFailure() {
+        cluster.kill("unsaved");
+        CompletableFuture<KeyResult> installed = saved.clusterKeys().install(NEW);
+        assertThat(saved.forceLeave("unsaved", false)).isNotCompletedExceptionally();
+
+        assertThat(result(installed).failures()).isEmpty();
+    }
+
+    @Test
     void aRepeatedRotationRemovesTheKeysThatAnInterruptedOneHasLeft() {
         result(saved.clusterKeys().install(NEW));
         result(saved.clusterKeys().use(NEW));

@@ -3,19 +3,36 @@ package io.gossip.serf;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.memberlist.MemberlistConfig;
+import io.gossip.memberlist.internal.link.PacketSender;
+import io.gossip.serf.internal.message.Batch;
+import io.gossip.serf.internal.message.BatchReceipt;
+import io.gossip.serf.internal.message.SerfMessage;
 import io.gossip.testing.RecordedLog;
 import io.gossip.transport.Transport;
-import io.gossip.transport.internal.SendBuffer;
+import io.gossip.virtual.LinkRule;
+import io.gossip.virtual.VirtualTransport;
 import io.gossip.wire.Bytes;
-import io.gossip.wire.Versions;
+import io.gossip.wire.FramingConfig;
+import io.gossip.wire.Message;
+import io.gossip.wire.MessageCodec;
+import io.gossip.wire.MsgpackCodec;
+import io.gossip.wire.PacketFraming;
+import io.gossip.wire.WireException;
+import io.gossip.wire.WireLimits;
+import io.gossip.wire.WireOutput;
 import java.lang.reflect.Proxy;
 import java.net.InetSocketAddress;
+import java.nio.ByteBuffer;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.IntFunction;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -26,6 +43,8 @@ class LargeClusterTest {
 
     private final VirtualCluster cluster = new VirtualCluster(1);
     private final Set<InetSocketAddress> receivers = new HashSet<>();
+    private final MessageCodec codec = new MsgpackCodec(WireLimits.DEFAULTS);
+    private final PacketFraming framing = new PacketFraming(FramingConfig.plain(), codec, new SplittableRandom(1));
     private int packets;
 
     @Test
@@ -72,33 +91,82 @@ class LargeClusterTest {
         }
     }
 
+    /** Members of earlier versions answer at once, as Go's do, and only gossip spreads their answers. */
     @Test
-    void aQueryGoesStraightToAllButFrequentOnesDoNotPileUp() {
+    void aQueryIsGossipedFirstAndThenGoesStraightToTheRest() {
         Serf node = joinCrowd();
-        for (int i = 0; i < 10; i++) {
-            assertThat(node.query(Query.of("load", Bytes.EMPTY))).isNotDone();
-        }
+        assertThat(node.query(Query.of("load", Bytes.EMPTY).within(Duration.ofSeconds(2))))
+                .isNotDone();
+
+        cluster.time.advance(Duration.ofMillis(499));
+        assertThat(packets).isLessThan(100);
         assertAllAreSentAPacket();
-        assertThat(packets).isLessThan(SIZE + 100);
     }
 
     @Test
-    void aQueryForManyGoNodesIsLeftToGossip() {
-        Member model = cluster.start("model", 3).self();
-        Serf node = joinCrowd(
-                new Member("go", model.address(), Map.of(), MemberStatus.ALIVE, new Versions(1, 5, 2, 2, 5, 4), 1));
+    void frequentQueriesDoNotPileUp() {
+        Serf node = joinCrowd();
+        for (int i = 0; i < 10; i++) {
+            assertThat(node.query(Query.of("load", Bytes.EMPTY).within(Duration.ofSeconds(2))))
+                    .isNotDone();
+        }
 
-        assertThat(node.query(Query.of("load", Bytes.EMPTY))).isNotDone();
+        cluster.time.advance(Duration.ofSeconds(1));
+        assertThat(packets).isBetween(SIZE - 1, SIZE + 100);
+    }
 
-        cluster.time.advance(Duration.ofMillis(100));
-        assertThat(packets).isLessThan(100);
+    @Test
+    void membersThatConfirmAnEventLateNeedNoStream() {
+        Serf node = joinCrowd();
+        answerBatches(member -> Duration.ofMillis(500));
+        Set<InetSocketAddress> connected = new HashSet<>();
+        cluster.net.add(new LinkRule() {
+            @Override
+            public boolean streamsPass(InetSocketAddress from, InetSocketAddress to) {
+                connected.add(to);
+                return true;
+            }
+        });
+
+        assertThat(node.sendEvent("refresh", Bytes.EMPTY)).isNotDone();
+
+        cluster.time.advance(Duration.ofSeconds(3));
+        assertThat(connected.size())
+                .as("those that got one before they confirmed")
+                .isBetween(256, 300);
+    }
+
+    @Test
+    void aFewMissingReceiptsDoNotHoldBackTheNextEvents() {
+        Serf node = joinCrowd();
+        answerBatches(member -> member % 100 == 0 ? Duration.ofHours(1) : Duration.ZERO);
+
+        for (int i = 0; i < 3; i++) {
+            assertThat(node.sendEvent("refresh", Bytes.EMPTY)).isNotDone();
+            cluster.time.advance(Duration.ofMillis(100));
+            assertThat(packets).as("event %d", i).isGreaterThan(SIZE * 9 / 10);
+            packets = 0;
+        }
+    }
+
+    @Test
+    void theNextEventWaitsForMostReceipts() {
+        Serf node = joinCrowd();
+        answerBatches(member -> Duration.ofMillis(150));
+        assertThat(node.sendEvent("first", Bytes.EMPTY)).isNotDone();
+        cluster.time.advance(Duration.ofMillis(1));
+
+        assertThat(node.sendEvent("second", Bytes.EMPTY)).isNotDone();
+
+        cluster.time.advance(Duration.ofMillis(140));
+        assertThat(packets).isLessThan(SIZE + 100);
     }
 
     @Test
     void aQueryForFewMembersTakesJustTheSpareRoomOfTheSocket() {
         cluster.wrapper = transport -> (Transport) Proxy.newProxyInstance(
                 getClass().getClassLoader(),
-                new Class<?>[] {Transport.class, SendBuffer.class},
+                new Class<?>[] {Transport.class},
                 (proxy, method, arguments) ->
                         method.getName().equals("hasSpareRoom") ? packets < 10 : method.invoke(transport, arguments));
         Serf node = joinCrowd();
@@ -139,11 +207,7 @@ class LargeClusterTest {
     }
 
     private Serf joinCrowd() {
-        return joinCrowd(cluster.start("model", 3).self());
-    }
-
-    private Serf joinCrowd(Member model) {
-        cluster.startSeedOfCrowd(1, SIZE, model);
+        cluster.startSeedOfCrowd(1, SIZE, cluster.start("model", 3).self());
         Serf node = cluster.startWithSeed("node", 2, 1);
         cluster.await(Duration.ofSeconds(1), () -> node.members().size() > SIZE);
         cluster.time.advance(Duration.ofMillis(100));
@@ -154,6 +218,52 @@ class LargeClusterTest {
             }
         });
         return node;
+    }
+
+    /** Lets each member of the crowd confirm events, after a delay that depends on its number. */
+    private void answerBatches(IntFunction<Duration> delay) {
+        InetSocketAddress node = cluster.transport("node").localAddress();
+        cluster.net.onPacket(packet -> {
+            byte[] ip = packet.to().getAddress().getAddress();
+            int member = 250 * (ip[2] & 0xFF) + (ip[3] & 0xFF) - 1;
+            if (packet.from().equals(node) && ip[1] == 1) {
+                batchIn(packet.bytes())
+                        .map(batch -> new BatchReceipt("crowd-" + member, batch.number(), 0))
+                        .ifPresent(receipt -> cluster.time.after(delay.apply(member), () -> send(receipt, node)));
+            }
+        });
+    }
+
+    private Optional<Batch> batchIn(byte[] packet) {
+        List<Batch> batches = new ArrayList<>();
+        framing.open(ByteBuffer.wrap(packet), new PacketFraming.Sink() {
+            @Override
+            public void message(Message message) {
+                try {
+                    if (message instanceof Message.User user
+                            && SerfMessage.decode(user.payload()) instanceof Batch batch) {
+                        batches.add(batch);
+                    }
+                } catch (WireException malformed) {
+                    rejected(malformed);
+                }
+            }
+
+            @Override
+            public void rejected(WireException why) {
+                throw new AssertionError(why);
+            }
+        });
+        return batches.stream().findAny();
+    }
+
+    private void send(BatchReceipt receipt, InetSocketAddress to) {
+        VirtualTransport any = cluster.transport("model");
+        any.eventLoop().execute(() -> {
+            WireOutput out = new WireOutput(64);
+            codec.encodePacket(new Message.User(receipt.encode()), out);
+            any.send(to, framing.seal(out.view(), false), PacketSender.NO_LISTENER);
+        });
     }
 
     private void assertAllAreSentAPacket() {

@@ -19,6 +19,7 @@ import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.LongSupplier;
 import java.util.random.RandomGenerator;
 import org.slf4j.Logger;
@@ -182,6 +183,19 @@ final class CatchUp {
         missed.hasConfirmed = true;
         missed.removeStreamed();
         return true;
+    }
+
+    /** Handles the late confirmation of a packet. A member that still waits for its stream no longer needs it. */
+    void confirmedLate(BatchReceipt receipt) {
+        Missed missed = behind.get(receipt.from());
+        Delivery first = missed == null || missed.streamed > 0 ? null : missed.all.peekFirst();
+        if (missed != null && first != null && Objects.equals(first.number, receipt.number())) {
+            first.confirmedBy(receipt);
+            missed.remove(1);
+            if (missed.all.isEmpty()) {
+                behind.remove(receipt.from());
+            }
+        }
     }
 
     /** Sends members what they have missed. If too many wait for that, those go first that have had the fewest streams. */

@@ -20,6 +20,10 @@ final class Delivery {
 
     long sentNanos;
 
+    /** The number of the batch in the packets; null if the events are too long for a packet. */
+    @Nullable
+    Long number;
+
     /** When the last of the packets left, which takes a while in a large cluster; null until then. */
     @Nullable
     Long leftNanos;

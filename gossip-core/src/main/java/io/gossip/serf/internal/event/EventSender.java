@@ -105,9 +105,19 @@ public final class EventSender {
         if (!inFlight.isEmpty() && time - inFlight.values().iterator().next().time >= longestLead) {
             return false;
         }
-        return inFlight.size() < Math.max(1, DirectSender.SLICE / Math.max(1, members.size()))
-                && longOnes < MOST_LONG
-                && catchUp.hasRoom();
+        return hasRoomForReceipts() && longOnes < MOST_LONG && catchUp.hasRoom();
+    }
+
+    /**
+     * The receipts must fit into the receive buffer, so a large cluster has room for just one packet. The next one does
+     * not wait for the last quarter of the receipts, or each lost packet would hold it back for a gossip interval.
+     */
+    private boolean hasRoomForReceipts() {
+        return inFlight.size() < DirectSender.SLICE / Math.max(1, members.size())
+                || inFlight.values().stream()
+                                .mapToInt(sent -> sent.unconfirmed.size())
+                                .sum()
+                        <= members.size() / 4;
     }
 
     /**
@@ -170,13 +180,15 @@ public final class EventSender {
             return;
         }
         Delivery sent = inFlight.get(receipt.number());
-        if (sent != null && sent.unconfirmed.remove(receipt.from())) {
+        if (sent == null) {
+            catchUp.confirmedLate(receipt);
+        } else if (sent.unconfirmed.remove(receipt.from())) {
             sent.confirmedBy(receipt);
             if (sent.unconfirmed.isEmpty()) {
                 inFlight.remove(receipt.number());
                 sent.completeIfConfirmed();
-                onRoom.run();
             }
+            onRoom.run();
         }
     }
 
@@ -194,6 +206,7 @@ public final class EventSender {
         nextLength = 0;
         remember(sent);
         long number = ++lastNumber;
+        sent.number = number;
         List<String> receivers = new ArrayList<>();
         for (String name : known) {
             if (!members.isPresent(name)) {

@@ -18,11 +18,14 @@ import io.gossip.wire.Bytes;
 import io.gossip.wire.WireException;
 import java.util.Collection;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -34,7 +37,8 @@ import org.slf4j.LoggerFactory;
  * the packet.
  *
  * <p>The answers of 256 members fit into the receive buffer. For each further member, the answers are {@linkplain Queries
- * spread} over one more millisecond.
+ * spread} over one more millisecond. Some members, such as Go's, answer at once, and only gossip spreads their answers. So
+ * gossip gets a head start for such a large query, which then goes straight to the members that have not confirmed it.
  */
 public final class OutgoingQueries {
 
@@ -42,6 +46,12 @@ public final class OutgoingQueries {
 
     /** The default timeout of a query, in gossip intervals for each digit of the number of members. */
     private static final int TIMEOUT = 16;
+
+    /** How long a repeated query waits for its answers, in gossip intervals. */
+    private static final int REPETITION_TIMEOUT = 5;
+
+    /** After so many repetitions in a row that no member answers, the silent ones are given up. */
+    private static final int MAX_UNANSWERED_REPETITIONS = 3;
 
     private final SerfConfig config;
     private final Members members;
@@ -96,9 +106,6 @@ public final class OutgoingQueries {
             throw new IllegalArgumentException("query '" + query.name() + "' does not fit into a packet");
         }
         boolean isVote = query.name().equals(NameVote.QUERY);
-        if (!isVote) { // the other node in a vote is reached by gossip
-            sendDirectly(addressed, encoded);
-        }
         Set<String> missing = new HashSet<>(query.nodes());
         missing.removeIf(members::isPresent);
         pending.add(message, addressed, listener, result -> {
@@ -108,33 +115,63 @@ public final class OutgoingQueries {
             done.accept(complete);
         });
         if (isVote) {
-            queries.skip(message);
+            queries.skip(message); // the other node in a vote is reached by gossip
         } else {
+            sendDirectly(addressed, message, encoded);
             queries.receive(message);
         }
     }
 
-    /**
-     * A query for many members is left to gossip while other packets wait, so that frequent queries cannot pile up. Go nodes
-     * get it by gossip alone, which spreads their answers a little.
-     */
-    private void sendDirectly(Set<String> addressed, Bytes query) {
-        List<MemberRow> others = addressed.stream()
+    /** A large query is left to gossip while other packets wait, so that frequent queries cannot pile up. */
+    private void sendDirectly(Set<String> addressed, QueryMessage query, Bytes encoded) {
+        if (addressed.size() <= DirectSender.SLICE) {
+            sendWhileThereIsRoom(others(addressed), encoded);
+            return;
+        }
+        pending.whenLate(query, Math.min(query.timeoutNanos(), defaultNanos()) / 4, unreached -> {
+            if (memberlist.direct().isIdle()) {
+                unreached.remove(config.memberlist().name());
+                memberlist.direct().sendToEach(unreached, encoded);
+            }
+        });
+    }
+
+    private List<MemberRow> others(Set<String> names) {
+        return names.stream()
                 .map(members::get)
                 .filter(row -> row != null && !members.isSelf(row))
                 .toList();
-        if (others.size() <= DirectSender.SLICE) {
-            sendWhileThereIsRoom(others, query);
-        } else if (memberlist.direct().isIdle()) {
-            memberlist
-                    .direct()
-                    .sendToEach(
-                            others.stream()
-                                    .filter(MemberRow::readsBatches)
-                                    .map(row -> row.name)
-                                    .toList(),
-                            query);
+    }
+
+    /**
+     * Sends a query that members may handle twice, and repeats it to those that stay silent. With thousands of members,
+     * some packet is always lost.
+     *
+     * @param done receives the result
+     */
+    public void sendAndRepeat(Query query, Consumer<QueryResult> done) {
+        Query repeated = query.within(config.memberlist().gossip().interval().multipliedBy(REPETITION_TIMEOUT));
+        send(query, (member, answer) -> {}, first -> repeat(repeated, first, 0, done));
+    }
+
+    private void repeat(Query query, QueryResult result, int failures, Consumer<QueryResult> done) {
+        Set<String> unanswered = new HashSet<>(result.unanswered());
+        Set<String> unreached = new HashSet<>(result.unreached());
+        List<MemberRow> silent = Stream.concat(others(unanswered).stream(), others(unreached).stream())
+                .filter(row -> !row.isGone())
+                .limit(DirectSender.SLICE)
+                .toList();
+        if (silent.isEmpty() || failures == MAX_UNANSWERED_REPETITIONS) {
+            done.accept(result);
+            return;
         }
+        Map<String, Bytes> answers = new LinkedHashMap<>(result.answers());
+        ask(silent, query, answers::put, () -> {
+            unanswered.removeAll(answers.keySet());
+            unreached.removeAll(answers.keySet());
+            boolean answered = answers.size() > result.answers().size();
+            repeat(query, new QueryResult(answers, unanswered, unreached), answered ? 0 : failures + 1, done);
+        });
     }
 
     /** Packets for vanished hosts stay in the socket for seconds, so frequent queries would crowd out the acks. */

@@ -32,6 +32,7 @@ public final class PendingQueries {
         private final Set<String> confirmed = new HashSet<>();
         private final Map<String, Bytes> answers = new LinkedHashMap<>();
         private @Nullable Timer timeout;
+        private @Nullable Timer repetition;
 
         Pending(long id, Set<String> members, BiConsumer<String, Bytes> listener, Consumer<QueryResult> done) {
             this.id = id;
@@ -42,11 +43,17 @@ public final class PendingQueries {
 
         void cancel() {
             Tasks.cancel(timeout);
+            Tasks.cancel(repetition);
+        }
+
+        Set<String> unreached() {
+            Set<String> unreached = new LinkedHashSet<>(silent);
+            unreached.removeAll(confirmed);
+            return unreached;
         }
 
         void end() {
-            Set<String> unreached = new HashSet<>(silent);
-            unreached.removeAll(confirmed);
+            Set<String> unreached = unreached();
             silent.removeAll(unreached);
             done.accept(new QueryResult(answers, silent, unreached));
         }
@@ -86,6 +93,14 @@ public final class PendingQueries {
             pending.remove(query.time());
             added.end();
         });
+    }
+
+    /** Reports the members that have not confirmed a query after some time, unless it has ended by then. */
+    void whenLate(QueryMessage query, long nanos, Consumer<Set<String>> unreached) {
+        Pending open = pending.get(query.time());
+        if (open != null) {
+            open.repetition = loop.schedule(nanos, () -> unreached.accept(open.unreached()));
+        }
     }
 
     public int size() {
