@@ -1,6 +1,7 @@
 package io.gossip.benchmarks.crowd;
 
 import io.gossip.serf.Tags;
+import io.gossip.serf.internal.member.OwnNews;
 import io.gossip.serf.internal.message.Batch;
 import io.gossip.serf.internal.message.BatchReceipt;
 import io.gossip.serf.internal.message.JoinIntent;
@@ -44,6 +45,7 @@ import java.io.OutputStream;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.net.SocketAddress;
 import java.nio.ByteBuffer;
 import java.nio.channels.SelectionKey;
 import java.nio.channels.Selector;
@@ -81,6 +83,9 @@ final class Crowd implements AutoCloseable {
     /** The subject's packets that could not be decrypted or decoded. */
     final AtomicLong corrupted = new AtomicLong();
 
+    /** The subject's streams with events that members had not confirmed in time. */
+    final AtomicLong eventStreams = new AtomicLong();
+
     final List<StandIn> members = new CopyOnWriteArrayList<>();
 
     private final String network;
@@ -106,6 +111,9 @@ final class Crowd implements AutoCloseable {
     /** For each piece of the subject's news, when each member first got it. */
     private final Map<String, Map<StandIn, Long>> heard = new ConcurrentHashMap<>();
 
+    /** The share of the members' packets that get lost. */
+    volatile double loss;
+
     private volatile @Nullable PushPullNode announced;
     private int replaced;
 
@@ -126,7 +134,12 @@ final class Crowd implements AutoCloseable {
         return members.get(0).address.getHostString() + ":" + StandIn.PORT;
     }
 
-    /** When members got {@code event}, or {@code tags} followed by the value of the subject's tag {@code v}. */
+    /** The members that have not left. */
+    List<StandIn> live() {
+        return members.stream().filter(member -> member.state != NodeState.LEFT).toList();
+    }
+
+    /** When members got {@code event}, {@code leave}, or {@code tags} followed by the value of the subject's tag {@code v}. */
     Map<StandIn, Long> heard(String news) {
         return heard.computeIfAbsent(news, first -> new ConcurrentHashMap<>());
     }
@@ -144,22 +157,35 @@ final class Crowd implements AutoCloseable {
     /** Replaces a member by a new one, with the messages that the starter sends. Pauses for a tenth of a second. */
     void replaceOne() throws IOException {
         long begin = System.nanoTime();
-        StandIn old = members.get(++replaced);
         StandIn next = add();
-        old.changed = true;
         next.changed = true;
         send(next, announcement(next, 1, StandIn.WITHOUT_SERVICE));
         send(next, new User(new JoinIntent(lamportTime.incrementAndGet(), next.name).encode()));
         Pause.until(begin, 25);
         send(next, announcement(next, 2, next.tags));
         Pause.until(begin, 50);
+        removeOne();
+    }
+
+    /** Lets a member leave, after which it answers no query. Pauses for a twentieth of a second. */
+    void removeOne() {
+        long begin = System.nanoTime();
+        StandIn old = members.get(++replaced);
+        old.changed = true;
         old.incarnation = 3;
-        send(old, announcement(old, 3, StandIn.WITHOUT_SERVICE));
-        send(old, new User(new LeaveIntent(lamportTime.incrementAndGet(), old.name, false).encode()));
-        Pause.until(begin, 75);
+        repeat(old, announcement(old, 3, StandIn.WITHOUT_SERVICE));
+        repeat(old, new User(new LeaveIntent(lamportTime.incrementAndGet(), old.name, false).encode()));
+        Pause.until(begin, 25);
         old.state = NodeState.LEFT;
-        send(old, new Dead(3, old.name, old.name));
-        Pause.until(begin, 100);
+        repeat(old, new Dead(3, old.name, old.name));
+        Pause.until(begin, 50);
+    }
+
+    /** On a lossy network, gossip brings the news that the first packet has lost. */
+    private void repeat(StandIn from, Message news) {
+        for (int copies = loss > 0 ? 3 : 1; copies > 0; copies--) {
+            send(from, news);
+        }
     }
 
     /** Tells the subject that another member suspects this one. */
@@ -202,6 +228,9 @@ final class Crowd implements AutoCloseable {
     }
 
     private synchronized void send(StandIn from, Message... messages) {
+        if (ThreadLocalRandom.current().nextDouble() < loss) {
+            return;
+        }
         WireOutput out = new WireOutput(1_500);
         List<Bytes> parts = new ArrayList<>();
         for (Message message : messages) {
@@ -294,7 +323,7 @@ final class Crowd implements AutoCloseable {
 
     private String handle(StandIn member, SerfMessage message) {
         if (message instanceof Batch batch) {
-            heard("event").putIfAbsent(member, System.nanoTime());
+            heard(batch.number() == OwnNews.LEAVE ? "leave" : "event").putIfAbsent(member, System.nanoTime());
             send(member, new User(new BatchReceipt(member.name, batch.number(), 0).encode()));
         } else if (message instanceof QueryMessage query) {
             if (heard("query" + query.time()).putIfAbsent(member, System.nanoTime()) == null) {
@@ -311,6 +340,9 @@ final class Crowd implements AutoCloseable {
 
     /** Answers every query as if it were about keys and had succeeded. All stand-ins share one keyring. */
     private void answer(StandIn member, QueryMessage query) {
+        if (member.state == NodeState.LEFT) {
+            return;
+        }
         if (query.name().equals(Operation.USE.query())) {
             keys.use(NEXT_KEY);
         }
@@ -320,7 +352,9 @@ final class Crowd implements AutoCloseable {
         writer.writeMapHeader(1);
         writer.writeString("Result");
         writer.writeBoolean(true);
-        send(member, new User(QueryResponse.ack(query, member.name).encode()));
+        if (query.wantsAck()) {
+            send(member, new User(QueryResponse.ack(query, member.name).encode()));
+        }
         send(member, new User(new QueryResponse(query.time(), query.id(), member.name, 0, answer.toBytes()).encode()));
     }
 
@@ -344,9 +378,11 @@ final class Crowd implements AutoCloseable {
                 out.write(Bytes.of(messages.sealResponse(answerTo(theirs), theirs.readable()))
                         .toArray());
             } else if (request instanceof User user) {
+                eventStreams.incrementAndGet();
                 SerfMessage missed = SerfMessage.decode(user.payload());
+                SocketAddress receiver = stream.getLocalSocketAddress();
                 members.stream()
-                        .filter(member -> member.address.equals(stream.getLocalSocketAddress()))
+                        .filter(member -> member.address.equals(receiver))
                         .forEach(member -> handle(member, missed));
             }
         }

@@ -23,8 +23,8 @@ final class CrowdBenchmark {
     private static final int DEPLOYMENT_SECONDS = 20;
     private static final int REPLACED_PER_SECOND = 10;
 
-    /** A full socket holds acks for three seconds or more. The limit is this generous so that a busy machine does not reach it. */
-    private static final double SLOWEST_ACK_SECONDS = 2;
+    /** The default probe timeout. A full socket holds acks for three seconds or more. */
+    private static final double MAX_ACK_SECONDS = 0.5;
 
     /** What the subject has used up to a moment, or between two. */
     private record Usage(double processorSeconds, long bytes) {
@@ -110,17 +110,31 @@ final class CrowdBenchmark {
             long begin = System.nanoTime();
             String answers = subject.ask("query");
             print("query: %s answers of %d, after %.1f s", answers, size, secondsSince(begin));
+
+            crowd.loss = 0.01;
             begin = System.nanoTime();
-            String failures = subject.ask("rotate");
-            print("rotation of the key: %s failures, after %.1f s", failures, secondsSince(begin));
+            subject.order("rotate");
+            while (!subject.hasAnswer()) {
+                crowd.removeOne();
+                Pause.until(System.nanoTime(), 450);
+            }
+            print(
+                    "rotation of the key, with 1 %% loss and two leaves a second: %s failures, after %.1f s",
+                    subject.answer(), secondsSince(begin));
+            crowd.loss = 0;
 
             deploy(crowd, 5);
             List<StandIn> staying =
-                    crowd.members.stream().skip(1 + 10 * REPLACED_PER_SECOND).toList();
+                    crowd.live().stream().skip(1 + 5 * REPLACED_PER_SECOND).toList();
             begin = System.nanoTime();
-            subject.ask("event");
+            subject.order("event");
             deploy(crowd, 5);
             print("event during a deployment: %s", arrivals(crowd.heard("event"), staying, begin));
+            print("its future: after %s s, with %d streams", subject.answer(), crowd.eventStreams.get());
+
+            begin = System.nanoTime();
+            String seconds = subject.ask("leave");
+            print("leave: %s; its future: after %s s", arrivals(crowd.heard("leave"), staying, begin), seconds);
         }
     }
 
@@ -166,6 +180,7 @@ final class CrowdBenchmark {
             }
         }
         String tags = arrivals(crowd.heard("tags1"), live, begin);
+        Pause.seconds(1); // for the last acks
         List<Long> answered = pings.stream()
                 .filter(Future::isDone)
                 .map(CompletableFuture::join)
@@ -174,10 +189,9 @@ final class CrowdBenchmark {
         print("corrupted packets: %d", crowd.corrupted.get());
         print("acks: %d of %d, the slowest after %.2f s", answered.size(), pings.size(), slowest);
         print("new tags: %s", tags);
-        // On a busy machine the last acks may be on their way, and the receive buffer may lose a ping.
         if (crowd.corrupted.get() > 0
-                || slowest > SLOWEST_ACK_SECONDS
-                || answered.size() < pings.size() * 3 / 4
+                || slowest > MAX_ACK_SECONDS
+                || answered.size() < pings.size()
                 || !crowd.heard("tags1").keySet().containsAll(live)) {
             throw new IllegalStateException("packets for the lost zone have harmed those for live members");
         }

@@ -17,6 +17,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 
 /** The program of a {@link Subject} with this engine. It answers each line of its input with one line. */
 final class JavaNode {
@@ -86,10 +88,16 @@ final class JavaNode {
                         .join()
                         .failures()
                         .size();
-            case "event" ->
-                node.serf().sendEvent("refresh", Bytes.of(new byte[200])).isDone();
+            case "event" -> secondsFor(() -> node.serf().sendEvent("refresh", Bytes.of(new byte[200])));
+            case "leave" -> secondsFor(node.serf()::leave);
             default -> node.serf().changeTags(Map.of("v", order), Set.of()).isDone();
         };
+    }
+
+    private static double secondsFor(Supplier<CompletableFuture<?>> operation) {
+        long begin = System.nanoTime();
+        operation.get().join();
+        return Math.round((System.nanoTime() - begin) / 1e7) / 1e2;
     }
 
     private static long heapBytes() {

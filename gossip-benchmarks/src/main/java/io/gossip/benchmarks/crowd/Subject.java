@@ -81,8 +81,17 @@ final class Subject implements AutoCloseable {
 
     /** Gives a {@link JavaNode} an order, and returns its answer. */
     String ask(String order) throws IOException {
-        process.outputWriter().append(order).append('\n').flush();
+        order(order);
         return answer();
+    }
+
+    /** Gives an order whose {@link #answer} is read later. */
+    void order(String order) throws IOException {
+        process.outputWriter().append(order).append('\n').flush();
+    }
+
+    boolean hasAnswer() throws IOException {
+        return process.inputReader().ready();
     }
 
     /** Of all threads, including the garbage collector and the compiler. */
@@ -108,7 +117,7 @@ final class Subject implements AutoCloseable {
         process.destroyForcibly().onExit().join();
     }
 
-    private String answer() throws IOException {
+    String answer() throws IOException {
         String line = process.inputReader().readLine();
         if (line == null) {
             throw new EOFException("the node has ended");
