@@ -1,6 +1,7 @@
 package io.gossip.micrometer.internal;
 
 import io.gossip.memberlist.MemberlistMetrics;
+import io.gossip.memberlist.internal.report.ForwardingMetrics.Report;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
@@ -20,11 +21,6 @@ import org.slf4j.LoggerFactory;
  * more than the packet.
  */
 final class ReportQueue {
-
-    /** A call of one method of the receiver. */
-    interface Report {
-        void deliver(MemberlistMetrics receiver, long value);
-    }
 
     /** Ten seconds of a busy node, in less than a megabyte. */
     static final int MOST_WAITING = 65_536;
