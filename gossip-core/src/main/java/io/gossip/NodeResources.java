@@ -124,6 +124,7 @@ final class NodeResources {
         ScheduledThreadPoolExecutor executor =
                 new ScheduledThreadPoolExecutor(1, new DaemonThreadFactory("gossip-" + settings.name()));
         executor.setRemoveOnCancelPolicy(true);
+        executor.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
         resources.closers.push(executor::shutdown);
         ExecutorEventLoop loop = new ExecutorEventLoop(executor);
         resources.failure = loop::failure;

@@ -2,6 +2,7 @@ package io.gossip.runtime;
 
 import io.gossip.internal.Internal;
 import java.util.Optional;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
@@ -82,9 +83,16 @@ public final class ExecutorEventLoop implements EventLoop {
         try {
             task.run();
         } catch (Throwable e) {
-            failures.add(task, e);
+            report(task, e);
         } finally {
             running = null;
+        }
+    }
+
+    /** The last tasks of a loop that is shut down may ask for further ones, which is no fault. */
+    private void report(Object task, Throwable cause) {
+        if (!(cause instanceof RejectedExecutionException && executor.isShutdown())) {
+            failures.add(task, cause);
         }
     }
 
@@ -119,7 +127,7 @@ public final class ExecutorEventLoop implements EventLoop {
 
         @Override
         public void failed(Object task, Throwable cause) {
-            failures.add(task, cause);
+            report(task, cause);
         }
     }
 }

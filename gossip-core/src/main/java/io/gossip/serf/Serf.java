@@ -279,6 +279,8 @@ public final class Serf implements AutoCloseable {
      * @return completes on the event loop when the node has announced itself; fails like {@link #start}
      */
     public CompletableFuture<Void> restart(SerfConfig config, Environment environment, MemberlistMetrics metrics) {
+        // If the old loop hangs and wakes later, it would overwrite the new gauges and remove the meters.
+        engine.node.memberlist().layer().detachMetrics();
         List<Member> before = members();
         SerfConfig settings = config.toBuilder().tags(self().tags()).build();
         String name = config.memberlist().name();

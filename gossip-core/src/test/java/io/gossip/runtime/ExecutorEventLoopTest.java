@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
@@ -50,6 +51,21 @@ class ExecutorEventLoopTest {
     void saysThatItHasEnded() {
         assertThat(loop.failure()).isEmpty();
         executor.shutdownNow();
+        assertThat(loop.failure()).get().asString().contains("the event loop has ended");
+    }
+
+    @Test
+    void theLastTasksDoNotFailByAskingForFurtherOnes() throws Exception {
+        CompletableFuture<Void> shutDown = new CompletableFuture<>();
+        loop.execute(shutDown::join);
+        for (int i = 0; i < 100; i++) {
+            loop.execute(() -> loop.execute(() -> {}));
+        }
+
+        executor.shutdown();
+        shutDown.complete(null);
+
+        assertThat(executor.awaitTermination(20, TimeUnit.SECONDS)).isTrue();
         assertThat(loop.failure()).get().asString().contains("the event loop has ended");
     }
 

@@ -73,6 +73,9 @@ public interface MemberlistLayer {
     /** The receiver of this node's metrics. */
     MemberlistMetrics metrics();
 
+    /** Ends this node's reports to that receiver. Unlike the other methods, it may be called from any thread. */
+    void detachMetrics();
+
     /** Logs a warning, and lists it for operators in place of an earlier one with the same format. */
     void warn(Logger log, String format, Object... arguments);
 }

@@ -87,6 +87,7 @@ public final class NodeParts implements Transport.Handler, MemberlistLayer {
     public final Warnings warnings;
     public final BadInput badInput;
     public final MemberlistMetrics metrics;
+    private final GuardedMetrics guardedMetrics;
     public final Application application;
     public final OwnMeta ownMeta;
     public final Proofs proofs;
@@ -141,7 +142,8 @@ public final class NodeParts implements Transport.Handler, MemberlistLayer {
         PacketFraming packets = new PacketFraming(config.framing(), codec, environment.nonces());
         PortMask ports =
                 new PortMask(config.protocolVersion(), transport.localAddress().getPort());
-        this.metrics = new GuardedMetrics(reports, new LogLimiter(loop));
+        this.guardedMetrics = new GuardedMetrics(reports, new LogLimiter(loop));
+        this.metrics = guardedMetrics;
         this.warnings = new Warnings(loop);
         this.badInput = new BadInput(warnings, new LogLimiter(loop), metrics);
         this.application =
@@ -364,6 +366,11 @@ public final class NodeParts implements Transport.Handler, MemberlistLayer {
     @Override
     public MemberlistMetrics metrics() {
         return metrics;
+    }
+
+    @Override
+    public void detachMetrics() {
+        guardedMetrics.detach();
     }
 
     @Override

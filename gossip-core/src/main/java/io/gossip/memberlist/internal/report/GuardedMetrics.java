@@ -10,12 +10,17 @@ public final class GuardedMetrics extends ForwardingMetrics {
 
     private static final Logger log = LoggerFactory.getLogger(GuardedMetrics.class);
 
-    private final MemberlistMetrics metrics;
+    private volatile MemberlistMetrics metrics;
     private final LogLimiter limiter;
 
     public GuardedMetrics(MemberlistMetrics metrics, LogLimiter limiter) {
         this.metrics = metrics;
         this.limiter = limiter;
+    }
+
+    /** Drops all further reports. May be called from any thread. */
+    public void detach() {
+        metrics = NONE;
     }
 
     @Override
