@@ -37,12 +37,11 @@ final class ExportReader {
     /**
      * Returns a list for each imported service.
      *
-     * @param whole which kind of export the status of the answer has announced
      * @throws IOException if the answer is no export, or exceeds a limit
      */
-    Map<String, List<ProxiedInstance>> read(byte[] answer, boolean whole) throws IOException {
+    Map<String, List<ProxiedInstance>> read(Exporters.Download answer) throws IOException {
         omissions.clear();
-        Map<String, Object> exported = new Exporters.Download(null, answer, whole).services();
+        Map<String, Object> exported = answer.services();
         Map<String, List<ProxiedInstance>> services = new HashMap<>();
         int count = 0;
         int bytes = 0;

@@ -22,7 +22,6 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 import org.springframework.boot.ssl.SslBundle;
 import org.springframework.http.HttpHeaders;
-import org.springframework.util.DigestUtils;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
@@ -69,7 +68,7 @@ final class ExportServlet extends HttpServlet {
                     .writeValueAsString(view == null ? Map.of() : Map.of(Exporters.field(whole), view.services()))
                     .getBytes(UTF_8);
             this.compressed = Http.gzip(json);
-            this.tag = tagOf(json);
+            this.tag = Exporters.tagOf(json);
         }
     }
 
@@ -83,11 +82,6 @@ final class ExportServlet extends HttpServlet {
     ExportServlet(List<String> passwords, Counter refused) {
         this.passwords = passwords;
         this.refused = refused;
-    }
-
-    /** The same in all releases, so an importer can do without the header. */
-    static String tagOf(byte[] json) {
-        return '"' + DigestUtils.md5DigestAsHex(json) + '"';
     }
 
     /** Accepts client certificates by the truststore of this bundle from now on. */

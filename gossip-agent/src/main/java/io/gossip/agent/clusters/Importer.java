@@ -11,6 +11,7 @@ import io.gossip.runtime.DaemonThreadFactory;
 import io.gossip.serf.Member;
 import io.gossip.spring.boot.internal.ImportedService;
 import io.gossip.spring.boot.internal.Poller;
+import io.gossip.spring.boot.internal.export.ExportPoller;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.TimeGauge;
@@ -45,7 +46,7 @@ final class Importer implements SmartLifecycle {
     /** Every offer travels to all members, so the changes of all imports are collected for this long after one. */
     private static final Duration BETWEEN_OFFERS = Duration.ofMillis(200);
 
-    private record Import(Link link, Room room, List<ServiceCopy> copies, Counter errors) {}
+    private record Import(ExportPoller<?> poller, Link link, Room room, List<ServiceCopy> copies, Counter errors) {}
 
     /** Needs no shutdown: each request has a time limit, and idle threads end. */
     private final Executor requests = Executors.newCachedThreadPool(new DaemonThreadFactory("gossip-request"));
@@ -85,7 +86,9 @@ final class Importer implements SmartLifecycle {
                     settings.localName(service),
                     "Cannot import all of " + service + " from " + settings.name() + ": " + reason);
         });
-        Link link = new Link(settings, settings.client(bundles), reader, requests, errors::increment, System::nanoTime);
+        Link link = new Link(settings, reader, errors::increment, System::nanoTime);
+        ExportPoller<?> poller = new ExportPoller<>(
+                settings.urls(), settings.client(bundles), Link.PACE, link, requests, System::nanoTime);
         TimeGauge.builder(
                         "gossip.import.age",
                         link,
@@ -97,13 +100,13 @@ final class Importer implements SmartLifecycle {
         List<ServiceCopy> copies = settings.services().stream()
                 .map(service -> new ServiceCopy(settings.localName(service), settings.name()))
                 .toList();
-        return new Import(link, room, copies, errors);
+        return new Import(poller, link, room, copies, errors);
     }
 
     @Override
     public void start() {
         List<Poller> started = new ArrayList<>(List.of(new Poller("gossip-imports", ClusterLinks.PAUSE, this::offer)));
-        imports.forEach(one -> started.add(new Poller("gossip-link", ClusterLinks.PAUSE, one.link::ask)));
+        imports.forEach(one -> started.add(new Poller("gossip-link", ClusterLinks.PAUSE, one.poller::ask)));
         threads = started;
     }
 

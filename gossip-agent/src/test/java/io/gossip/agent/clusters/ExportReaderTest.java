@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatIOException;
 
 import io.gossip.discovery.internal.ProxiedInstance;
 import io.gossip.spring.boot.internal.ListedServices;
+import io.gossip.spring.boot.internal.export.Exporters;
 import java.io.IOException;
 import java.net.URI;
 import java.util.ArrayList;
@@ -101,6 +102,6 @@ class ExportReaderTest {
 
     private Map<String, List<ProxiedInstance>> read(String json) throws IOException {
         return new ExportReader(WEST, room, (service, reason) -> ignored.add(service + ": " + reason))
-                .read(json.replace('\'', '"').getBytes(UTF_8), true);
+                .read(new Exporters.Download(null, json.replace('\'', '"').getBytes(UTF_8), true));
     }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.gossip.discovery.internal.ProxiedInstance;
+import io.gossip.spring.boot.internal.export.ExportPoller;
 import io.gossip.spring.boot.internal.export.Exporters;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -40,6 +41,12 @@ class LinkTest {
 
     private final Link link = new Link(
             ExportReaderTest.WEST,
+            new ExportReader(ExportReaderTest.WEST, Room.ALL, (service, reason) -> leftOut++),
+            () -> failures++,
+            () -> nanos);
+
+    private final ExportPoller<?> poller = new ExportPoller<>(
+            ExportReaderTest.WEST.urls(),
             new Exporters() {
                 @Override
                 public List<InetAddress> addressesOf(URI url) {
@@ -53,9 +60,9 @@ class LinkTest {
                     return known -> next(address == null ? 0 : address.getAddress()[3], known);
                 }
             },
-            new ExportReader(ExportReaderTest.WEST, Room.ALL, (service, reason) -> leftOut++),
+            Link.PACE,
+            link,
             this::execute,
-            () -> failures++,
             () -> nanos);
 
     @Test
@@ -348,7 +355,7 @@ class LinkTest {
     }
 
     private void tick() {
-        link.ask();
+        poller.ask();
         while (!tasks.isEmpty()) {
             tasks.remove().run();
         }

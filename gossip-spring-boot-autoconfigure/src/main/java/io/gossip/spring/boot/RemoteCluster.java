@@ -47,6 +47,6 @@ final class RemoteCluster {
         }
         DaemonThreadFactory threads = new DaemonThreadFactory("gossip-remote-request");
         return new RemoteExport(
-                urls, client, request -> threads.newThread(request).start());
+                urls, client, request -> threads.newThread(request).start(), System::nanoTime);
     }
 }

@@ -18,6 +18,7 @@ public final class Poller {
 
     private final Thread thread;
     private volatile boolean stopped;
+    private volatile boolean wokenUp;
 
     /** Starts the thread, which runs the task at once. */
     public Poller(String name, Duration pause, Runnable task) {
@@ -29,8 +30,10 @@ public final class Poller {
     private void repeat(long nanos, Runnable task) {
         Throwable unreported = null;
         boolean failing = false;
-        for (; !stopped; LockSupport.parkNanos(nanos)) {
+        // The flags decide, because a lock inside the task may have used up the permit of unpark.
+        for (; !stopped; LockSupport.parkNanos(stopped || wokenUp ? 0 : nanos)) {
             try {
+                wokenUp = false;
                 Thread.interrupted(); // or it would never pause again
                 if (unreported != null) { // in the handler, the log could fail for the same reason
                     Throwable cause = unreported;
@@ -47,6 +50,12 @@ public final class Poller {
                 failing = true;
             }
         }
+    }
+
+    /** Ends the current pause, or skips the next one. Does not block. */
+    public void wakeUp() {
+        wokenUp = true;
+        LockSupport.unpark(thread);
     }
 
     /** Lets a run that has begun end by itself. It does not interrupt, because that closes the task's files. */

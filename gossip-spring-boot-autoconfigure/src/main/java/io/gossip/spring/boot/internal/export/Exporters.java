@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
+import org.springframework.util.DigestUtils;
 
 /** The way to the agents that export one cluster. */
 public interface Exporters {
@@ -80,6 +81,11 @@ public interface Exporters {
     /** The field of the document that has the services. */
     static String field(boolean whole) {
         return whole ? "services" : "live";
+    }
+
+    /** The {@code ETag} of a document. It is the same in all releases, so a reader can do without the header. */
+    static String tagOf(byte[] json) {
+        return '"' + DigestUtils.md5DigestAsHex(json) + '"';
     }
 
     /** Callers use the name of a service as a host name, and gateways put it into expressions. */

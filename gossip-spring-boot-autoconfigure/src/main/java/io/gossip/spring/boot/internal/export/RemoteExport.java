@@ -2,162 +2,137 @@ package io.gossip.spring.boot.internal.export;
 
 import io.gossip.discovery.ServiceInstance;
 import io.gossip.discovery.internal.ProxiedInstance;
-import io.gossip.runtime.Printable;
 import io.gossip.spring.boot.internal.ListedServices;
 import java.io.IOException;
 import java.io.InterruptedIOException;
-import java.net.InetAddress;
 import java.net.URI;
-import java.util.ArrayList;
-import java.util.Arrays;
+import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import java.util.Queue;
-import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
-import java.util.concurrent.BlockingQueue;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
-import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
-import org.jspecify.annotations.Nullable;
+import java.util.function.LongSupplier;
+import java.util.stream.Collectors;
 
-/**
- * Downloads the services of a cluster of which this application is no member. It stays with the agent that last sent a whole
- * list. Without one it asks all at once, so that a silent agent delays nothing.
- *
- * <p>Unlike an importer, it does not let its request wait for a change. That would hold one of the agent's threads for each
- * caller, and the links between regions need those. One thread at a time may download.
- */
-public final class RemoteExport {
+/** What a remote caller has received from its {@link ExportPoller}. Any thread may read it. */
+public final class RemoteExport implements ExportPoller.Listener<Map<String, List<ServiceInstance>>> {
 
-    /** What one agent has sent, or why it has sent nothing. */
-    private record Reply(
-            URI url,
-            Exporters.Requests requests,
-            Map<String, List<ServiceInstance>> services,
-            boolean whole,
-            @Nullable String failure) {}
+    /**
+     * A change arrives well within 10 s. Long polling would hold one of the agent's threads for each caller, and the
+     * links between regions need those.
+     */
+    static final ExportPoller.Pace PACE = new ExportPoller.Pace(false, Duration.ofSeconds(4), Duration.ofSeconds(4));
 
-    private record Parsed(Exporters.Download source, Map<String, List<ServiceInstance>> services) {}
+    /** Longer than any request. */
+    private static final Duration DOWNLOAD_TIMEOUT = Duration.ofSeconds(30);
 
-    /** Longer than any request. Its thread may die all the same, for instance for lack of memory. */
-    private static final int LONGEST_SECONDS = 30;
-
-    private final List<URI> urls;
-    private final Exporters exporters;
-    private final Executor executor;
-    private final Set<Exporters.Requests> open = ConcurrentHashMap.newKeySet();
-    private volatile @Nullable Parsed parsed;
-    private @Nullable Reply chosen;
-
-    /** @param executor runs several requests at once */
-    public RemoteExport(List<URI> urls, Exporters exporters, Executor executor) {
-        this.urls = urls;
-        this.exporters = exporters;
-        this.executor = executor;
+    /** What the agents have answered. */
+    enum Status {
+        /** One that has not answered yet may send a whole export. */
+        PENDING,
+        WHOLE,
+        PARTIAL,
+        FAILED
     }
 
     /**
-     * Returns the current lists, by names that ignore case. None is empty. If all agents may be missing instances, for instance
-     * because they have just started, their instances are added to the known ones.
+     * The outcome of the latest requests.
+     *
+     * @param exports the whole export, or all partial ones
+     * @param problems why each URL has sent no whole export
+     */
+    record Result(Status status, List<Map<String, List<ServiceInstance>>> exports, String problems) {
+
+        static final Result NONE = new Result(Status.PENDING, List.of(), "");
+
+        /** Returns lists by names that ignore case. None is empty. A partial export removes no known instance. */
+        Map<String, List<ServiceInstance>> applyTo(Map<String, List<ServiceInstance>> known) {
+            return status == Status.WHOLE ? exports.get(0) : exports.stream().reduce(known, RemoteExport::union);
+        }
+    }
+
+    private final ExportPoller<?> poller;
+    private volatile Result result = Result.NONE;
+
+    /** Ends the pause of whoever calls {@link #poll}, so that neither the next step nor a result waits for it. */
+    private volatile Runnable wakeUp = () -> {};
+
+    /** @param executor runs several requests at once, on other threads */
+    public RemoteExport(List<URI> urls, Exporters exporters, Executor executor, LongSupplier nanoTime) {
+        Executor wakingUp = job -> executor.execute(() -> {
+            job.run();
+            wakeUp.run();
+        });
+        this.poller = new ExportPoller<>(urls, exporters, PACE, this, wakingUp, nanoTime);
+    }
+
+    /**
+     * Starts the requests that are due, and returns the same object until one has ended.
+     *
+     * @param wakeUp runs when it is worth calling again
+     */
+    Result poll(Runnable wakeUp) {
+        this.wakeUp = wakeUp;
+        poller.ask();
+        return result;
+    }
+
+    /**
+     * Waits until one agent has sent a whole export, or all have answered, and {@linkplain Result#applyTo applies} that.
      *
      * @throws IOException with the reason for each URL, if no agent sends a list
      */
     public Map<String, List<ServiceInstance>> download(Map<String, List<ServiceInstance>> known) throws IOException {
-        chosen = chosen == null ? null : ask(chosen.url, chosen.requests);
-        if (chosen != null && chosen.whole) {
-            return chosen.services;
-        }
-        chosen = null;
-        close();
-        BlockingQueue<Reply> answers = new LinkedBlockingQueue<>();
-        AtomicInteger expected = new AtomicInteger(urls.size());
-        urls.forEach(url -> executor.execute(() -> askEachAddress(url, expected, answers)));
-        Map<String, List<ServiceInstance>> partial = null;
-        Set<String> failures = new TreeSet<>();
-        for (int received = 0; received < expected.get(); received++) {
-            Reply answer = take(answers);
-            if (answer.whole) {
-                chosen = answer;
-                open.stream().filter(other -> !other.equals(answer.requests)).forEach(Exporters.Requests::close);
-                return answer.services;
-            } else if (answer.failure == null) {
-                partial = union(partial == null ? known : partial, answer.services);
-            } else {
-                failures.add(answer.url + ": " + answer.failure);
-            }
-        }
-        if (partial == null) {
-            throw new IOException(String.join("; ", failures));
-        }
-        return partial;
-    }
-
-    /** Whether the last download came from an agent that misses no instance. */
-    boolean wasWhole() {
-        return chosen != null;
-    }
-
-    /** Closes all connections. Any thread may call this, and a later download connects again. */
-    public void close() {
-        for (Exporters.Requests requests : List.copyOf(open)) {
-            open.remove(requests);
-            requests.close();
-        }
-    }
-
-    private static Reply take(BlockingQueue<Reply> answers) throws IOException {
+        Semaphore progress = new Semaphore(0);
+        long end = System.nanoTime() + DOWNLOAD_TIMEOUT.toNanos();
         try {
-            Reply answer = answers.poll(LONGEST_SECONDS, TimeUnit.SECONDS);
-            if (answer == null) {
-                throw new IOException("no agent has answered within " + LONGEST_SECONDS + " s");
+            Result now;
+            while ((now = poll(progress::release)).status == Status.PENDING) {
+                if (!progress.tryAcquire(end - System.nanoTime(), TimeUnit.NANOSECONDS)) {
+                    throw new IOException("no agent has answered within " + DOWNLOAD_TIMEOUT.toSeconds() + " s");
+                }
             }
-            return answer;
+            if (now.status == Status.FAILED) {
+                throw new IOException(now.problems);
+            }
+            return now.applyTo(known);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new InterruptedIOException("interrupted");
         }
     }
 
-    private void askEachAddress(URI url, AtomicInteger expected, Queue<Reply> answers) {
-        List<@Nullable InetAddress> addresses = new ArrayList<>();
-        exporters.addressesOf(url).stream()
-                .distinct()
-                .limit(Exporters.MAX_ADDRESSES)
-                .forEach(addresses::add);
-        if (addresses.isEmpty()) {
-            addresses.add(null);
-        }
-        expected.addAndGet(addresses.size() - 1);
-        for (InetAddress address : addresses) {
-            executor.execute(() -> answers.add(ask(url, exporters.to(url, address))));
-        }
+    /** Closes all connections. Any thread may call this, and a later poll connects again. */
+    public void close() {
+        poller.close();
+        result = Result.NONE;
     }
 
-    private Reply ask(URI url, Exporters.Requests requests) {
-        open.add(requests);
-        try {
-            Exporters.Download download = Objects.requireNonNull(requests.next(null));
-            Parsed last = parsed;
-            if (last == null
-                    || last.source.whole() != download.whole()
-                    || !Arrays.equals(last.source.json(), download.json())) {
-                last = new Parsed(download, read(download));
-                parsed = last;
-            }
-            return new Reply(url, requests, last.services, download.whole(), null);
-        } catch (Throwable e) { // whatever it is, the download waits for an answer
-            return new Reply(url, requests, Map.of(), false, Printable.of(String.valueOf(e.getMessage())));
-        }
+    @Override
+    public void onWhole(Map<String, List<ServiceInstance>> export, boolean unchanged, String exporter) {
+        result = new Result(Status.WHOLE, List.of(export), "");
+    }
+
+    @Override
+    public void onProblem(
+            List<ExportPoller.Received<Map<String, List<ServiceInstance>>>> partial,
+            List<ExportPoller.Problem> problems) {
+        result = new Result(
+                problems.isEmpty() ? Status.PENDING : partial.isEmpty() ? Status.FAILED : Status.PARTIAL,
+                partial.stream().map(ExportPoller.Received::export).toList(),
+                problems.stream()
+                        .map(one -> one.url() + ": " + one.reason())
+                        .distinct()
+                        .sorted()
+                        .collect(Collectors.joining("; ")));
     }
 
     /** Invalid instances and names are left out without a word: the cluster's own callers cannot use them either. */
-    private static Map<String, List<ServiceInstance>> read(Exporters.Download download) throws IOException {
+    @Override
+    public Map<String, List<ServiceInstance>> read(Exporters.Download download) throws IOException {
         Map<String, List<ServiceInstance>> services = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
         int bytes = 0;
         for (Map.Entry<String, Object> service : download.services().entrySet()) {

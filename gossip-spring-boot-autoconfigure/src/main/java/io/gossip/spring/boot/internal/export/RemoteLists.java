@@ -3,7 +3,7 @@ package io.gossip.spring.boot.internal.export;
 import io.gossip.discovery.ServiceInstance;
 import io.gossip.spring.boot.internal.Poller;
 import io.gossip.spring.boot.internal.SpareLists;
-import java.io.IOException;
+import io.gossip.spring.boot.internal.export.RemoteExport.Status;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -17,8 +17,8 @@ import org.slf4j.LoggerFactory;
 /** Keeps the lists of the cluster in {@code gossip.remote.urls} up to date, and tells the user if it cannot. */
 public final class RemoteLists {
 
-    /** With the time of a request, a change arrives well within 10 s. */
-    private static final Duration PAUSE = Duration.ofSeconds(4);
+    /** Between two looks for work that is due. */
+    static final Duration TICK = Duration.ofMillis(100);
 
     /** How long look-ups wait for the first answer. */
     private static final Duration FIRST_WAIT = Duration.ofSeconds(5);
@@ -31,12 +31,13 @@ public final class RemoteLists {
     private final @Nullable RemoteExport export;
     private final SpareLists lists;
     private final LongSupplier nanoTime;
-    private volatile CompletableFuture<?> firstAnswer = CompletableFuture.completedFuture(null);
+    private volatile CompletableFuture<Boolean> firstAnswer = CompletableFuture.completedFuture(true);
     private volatile @Nullable String trouble;
     private @Nullable Poller poller;
     private long confirmedAt;
-    private boolean inOrder;
-    private boolean warned;
+    private RemoteExport.Result applied = RemoteExport.Result.NONE;
+    private Status logged = Status.PENDING;
+    private Map<String, List<ServiceInstance>> services = Map.of();
 
     /** @param export null if the application calls no cluster from outside */
     public RemoteLists(@Nullable RemoteExport export, SpareLists lists, LongSupplier nanoTime) {
@@ -60,13 +61,9 @@ public final class RemoteLists {
     public synchronized void start() {
         RemoteExport source = export;
         if (source != null && poller == null) {
-            CompletableFuture<Boolean> first = new CompletableFuture<Boolean>()
+            firstAnswer = new CompletableFuture<Boolean>()
                     .completeOnTimeout(false, FIRST_WAIT.toNanos(), TimeUnit.NANOSECONDS);
-            firstAnswer = first;
-            poller = new Poller("gossip-remote", PAUSE, () -> {
-                poll(source);
-                first.complete(true);
-            });
+            poller = new Poller("gossip-remote", TICK, () -> tick(source));
         }
     }
 
@@ -79,32 +76,48 @@ public final class RemoteLists {
         }
     }
 
-    void poll(RemoteExport source) {
-        boolean expired = nanoTime.getAsLong() - confirmedAt >= KEPT_FOR.toNanos();
-        Map<String, List<ServiceInstance>> services =
-                expired ? Map.of() : lists.current().remote();
-        try {
-            services = source.download(services);
-            if (source.wasWhole()) {
-                confirmedAt = nanoTime.getAsLong();
-                if (!inOrder) {
-                    log.info("The cluster in gossip.remote.urls offers {} services", services.size());
-                }
-                inOrder = true;
-                warned = false;
+    private void tick(RemoteExport source) {
+        CompletableFuture<Boolean> first = firstAnswer;
+        synchronized (this) {
+            if (poller == null || poll(source, poller::wakeUp) == Status.PENDING) {
+                return;
             }
-            trouble = source.wasWhole() ? null : "the agents may be missing instances: they are starting, or cut off";
-        } catch (IOException e) {
-            if (!warned) {
-                log.warn(
-                        "Cannot read the services from gossip.remote.urls, and will keep trying{}: {}",
-                        services.isEmpty() ? "" : ". The last lists stay in use for an hour",
-                        e.getMessage());
-            }
-            inOrder = false;
-            warned = true;
-            trouble = e.getMessage();
         }
-        lists.remote(services);
+        first.complete(true); // without the lock, because this runs the look-ups that wait
+    }
+
+    @SuppressWarnings("ReferenceEquality") // the result is the same object until a request ends
+    synchronized Status poll(RemoteExport source, Runnable wakeUp) {
+        RemoteExport.Result result = source.poll(wakeUp);
+        if (result != applied) {
+            long now = nanoTime.getAsLong();
+            services = result.applyTo(now - confirmedAt >= KEPT_FOR.toNanos() ? Map.of() : services);
+            confirmedAt = result.status() == Status.WHOLE ? now : confirmedAt;
+            lists.remote(services);
+            report(result);
+            applied = result;
+        }
+        return result.status();
+    }
+
+    private void report(RemoteExport.Result result) {
+        Status status = result.status();
+        if (status == Status.PENDING) {
+            return;
+        }
+        trouble = switch (status) {
+            case PARTIAL -> "the agents may be missing instances: they are starting, or cut off";
+            case FAILED -> result.problems();
+            default -> null;
+        };
+        if (status != logged && status == Status.WHOLE) {
+            log.info("The cluster in gossip.remote.urls offers {} services", services.size());
+        } else if (status != logged && status == Status.FAILED) {
+            log.warn(
+                    "Cannot read the services from gossip.remote.urls, and will keep trying{}: {}",
+                    services.isEmpty() ? "" : ". The last lists stay in use for an hour",
+                    trouble);
+        }
+        logged = status;
     }
 }

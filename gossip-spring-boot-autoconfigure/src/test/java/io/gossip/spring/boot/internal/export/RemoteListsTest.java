@@ -10,10 +10,12 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.URI;
 import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Queue;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -25,26 +27,25 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The agents are named a and b. A request to an agent without an answer is refused. */
 class RemoteListsTest implements Exporters {
 
+    private static final Duration LONG_PAUSE = RemoteExport.PACE.afterRefusal();
+
     private final Map<String, Download> answers = new HashMap<>();
     private final List<String> asked = new ArrayList<>();
     private final SpareLists lists = new SpareLists();
     private List<InetAddress> addressesOfB = List.of();
-    private int neverRun;
+    private final Queue<Runnable> jobs = new ArrayDeque<>();
+    private Runnable whileAIsAsked = () -> {};
     private long nanos;
 
     private final RemoteExport export =
-            new RemoteExport(List.of(URI.create("https://a"), URI.create("https://b")), this, task -> {
-                if (neverRun-- <= 0) {
-                    task.run();
-                }
-            });
+            new RemoteExport(List.of(URI.create("https://a"), URI.create("https://b")), this, jobs::add, () -> nanos);
     private final RemoteLists remote = new RemoteLists(export, lists, () -> nanos);
 
     @Test
     void followsOneAgentAndChangesToAnotherInTheSamePoll() {
         answers.put("a", whole("1"));
-        answers.put("b", whole("1"));
         assertThat(poll()).containsExactly("1");
+        answers.put("b", whole("1"));
 
         asked.clear();
         answers.put("a", whole("2"));
@@ -59,10 +60,16 @@ class RemoteListsTest implements Exporters {
 
     @Test
     void aSilentAgentDoesNotDelayTheOthers() {
-        neverRun = 1;
-        answers.put("b", whole("1"));
+        List<String> meanwhile = new ArrayList<>();
+        whileAIsAsked = () -> {
+            answers.put("b", whole("1"));
+            meanwhile.addAll(poll());
+        };
 
-        assertThat(poll()).containsExactly("1");
+        poll();
+
+        assertThat(meanwhile).containsExactly("1");
+        assertThat(asked).containsOnlyOnce("a");
     }
 
     @Test
@@ -94,10 +101,8 @@ class RemoteListsTest implements Exporters {
         poll();
         answers.put("a", new Download(null, json("{'live':" + billing("new") + "}"), false));
 
-        nanos += RemoteLists.KEPT_FOR.toNanos() - 1;
-        assertThat(poll()).containsExactly("old", "new");
+        assertThat(pollAfter(RemoteLists.KEPT_FOR.minusSeconds(1))).containsExactly("old", "new");
         assertThat(remote.trouble()).contains("may be missing instances");
-        nanos++;
         assertThat(poll()).containsExactly("new");
     }
 
@@ -108,10 +113,9 @@ class RemoteListsTest implements Exporters {
         answers.clear();
 
         assertThat(LoggedWarnings.of(RemoteLists.class, this::poll)).contains("https://a: refused; https://b: refused");
-        nanos += RemoteLists.KEPT_FOR.minus(Duration.ofSeconds(1)).toNanos();
+        nanos += RemoteLists.KEPT_FOR.minus(LONG_PAUSE.multipliedBy(2)).toNanos() - 1;
         assertThat(LoggedWarnings.of(RemoteLists.class, () -> assertThat(poll()).containsExactly("1")))
                 .isEmpty();
-        nanos += Duration.ofSeconds(1).toNanos();
         assertThat(poll()).isEmpty();
 
         answers.put("b", whole("1"));
@@ -158,8 +162,25 @@ class RemoteListsTest implements Exporters {
         assertThat(changes).hasValue(1);
     }
 
+    @Test
+    void asksAtOnceAfterARestart() {
+        poll();
+        export.close();
+        answers.put("a", whole("1"));
+
+        assertThat(pollAfter(Duration.ZERO)).containsExactly("1");
+    }
+
     private List<String> poll() {
-        remote.poll(export);
+        return pollAfter(LONG_PAUSE);
+    }
+
+    /** Runs all requests that are due then. */
+    private List<String> pollAfter(Duration pause) {
+        nanos += pause.toNanos();
+        for (remote.poll(export, () -> {}); !jobs.isEmpty(); remote.poll(export, () -> {})) {
+            jobs.remove().run();
+        }
         return lists.current().remote().getOrDefault("billing", List.of()).stream()
                 .map(ServiceInstance::instanceId)
                 .toList();
@@ -175,6 +196,9 @@ class RemoteListsTest implements Exporters {
         String agent = address == null ? url.getHost() : address.getHostAddress();
         return known -> {
             asked.add(known == null ? agent : "a request that holds a thread of the agent");
+            if (agent.equals("a")) {
+                whileAIsAsked.run();
+            }
             if (!answers.containsKey(agent)) {
                 throw new IOException("refused");
             }
