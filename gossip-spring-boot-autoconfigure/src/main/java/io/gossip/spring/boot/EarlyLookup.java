@@ -85,8 +85,7 @@ public final class EarlyLookup {
         if (settings.seeds().isEmpty() && !settings.joinLocalNodes()) {
             return withoutSeeds;
         }
-        if (!properties.remote().isSet()
-                && OfflineRun.lacksSecrets(properties, bundle -> NodeCertificate.of(bundle, binder))) {
+        if (OfflineRun.lacksSecrets(settings, bundle -> NodeCertificate.of(bundle, binder))) {
             String reason = "no seed was asked, because this build or training run lacks the cluster's secrets";
             throw new UncheckedIOException(reason, new IOException(reason));
         }

@@ -19,7 +19,7 @@ final class FailFast {
      * @throws ConfigurationException with the reason why the node is alone
      */
     static void check(GossipNode node, GossipProperties properties) {
-        if (!properties.failFast() || !node.isConnected() || properties.remote().isSet()) {
+        if (!properties.failFast() || !node.isConnected()) {
             return;
         }
         List<String> seeds = properties.seeds();

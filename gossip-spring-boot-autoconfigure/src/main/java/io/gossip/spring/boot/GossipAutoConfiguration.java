@@ -20,6 +20,7 @@ import io.gossip.spring.boot.internal.SpringTests;
 import io.gossip.spring.boot.internal.export.RemoteExport;
 import io.gossip.spring.boot.internal.export.RemoteLists;
 import io.gossip.spring.boot.internal.migration.OldProperties;
+import io.gossip.spring.boot.internal.node.RunMode;
 import io.gossip.transport.AddressLookup;
 import io.gossip.transport.TransportFactory;
 import io.gossip.wire.CodecFactory;
@@ -148,7 +149,6 @@ public final class GossipAutoConfiguration {
     @Bean(destroyMethod = "")
     @ConditionalOnMissingBean
     GossipNode gossipNode(
-            GossipProperties properties,
             NodeSettings settings,
             GossipEventPublisher events,
             NodeCloser closer,
@@ -157,19 +157,20 @@ public final class GossipAutoConfiguration {
             ObjectProvider<SslBundles> bundles,
             ObjectProvider<MemberlistMetrics> metrics,
             ObjectProvider<GossipBuilderCustomizer> customizers) {
+        GossipProperties properties = settings.properties();
         if (!properties.enabled()) {
             LoggerFactory.getLogger(GossipAutoConfiguration.class)
                     .info("gossip.enabled is false, so this application joins no cluster and offers no service."
                             + " Its beans for gossip remain, because it was processed ahead of time");
         }
-        if (properties.remote().isSet()) {
+        if (settings.mode().remoteCaller()) {
             LoggerFactory.getLogger(GossipAutoConfiguration.class)
                     .info("gossip.remote.urls is set, so this application calls that cluster, and offers its service on"
                             + " this machine alone");
         }
         MemberlistMetrics reports = metrics.getIfAvailable(() -> MemberlistMetrics.NONE);
         GossipBuilder builder = settings.node(bundle -> NodeCertificate.of(bundle, bundles.getIfAvailable()))
-                .connected(properties.enabled() && !NodeConnection.waitsForTheLifecycle() && !emergency.stopsNode())
+                .connected(settings.mode().connects() == RunMode.Connects.NOW && !emergency.stopsNode())
                 .metrics(reports)
                 // Events queue up in the publisher, so the node cannot see that listeners are slow: the publisher
                 // reports merged events.
@@ -262,16 +263,17 @@ public final class GossipAutoConfiguration {
     @Bean(destroyMethod = "stop")
     @ConditionalOnMissingBean
     RemoteLists gossipRemoteLists(
-            GossipProperties properties,
+            NodeSettings settings,
             GossipNode node,
             SpareLists lists,
             EmergencyFile emergency,
             ObjectProvider<SslBundles> bundles) {
-        boolean connects = node.isConnected() || NodeConnection.waitsForTheLifecycle() || emergency.stopsNode();
-        RemoteExport export = !connects || !properties.remote().isSet() || OfflineRun.isUnderWay(properties)
+        RunMode mode = settings.mode();
+        boolean connects = node.isConnected() || mode.connects() == RunMode.Connects.LATER || emergency.stopsNode();
+        RemoteExport export = !connects || !mode.remoteCaller() || mode.connects() == RunMode.Connects.NEVER
                 ? null
                 : RemoteCluster.connect(
-                        properties.remote(),
+                        settings.properties().remote(),
                         (name, client) -> client.follow(
                                 bundles.getIfAvailable(DefaultSslBundleRegistry::new), RemoteCluster.BUNDLE, name));
         RemoteLists remote = new RemoteLists(export, lists, System::nanoTime);
@@ -285,12 +287,8 @@ public final class GossipAutoConfiguration {
     @Bean
     @ConditionalOnMissingBean
     NodeConnection gossipNodeConnection(
-            GossipNode node,
-            GossipProperties properties,
-            EmergencyFile emergency,
-            NodeKeeper keeper,
-            RemoteLists remote) {
-        return new NodeConnection(node, properties, emergency, keeper, remote);
+            GossipNode node, NodeSettings settings, EmergencyFile emergency, NodeKeeper keeper, RemoteLists remote) {
+        return new NodeConnection(node, settings, emergency, keeper, remote);
     }
 
     /** Not conditional on {@code gossip.ready-members}, which an application that was processed ahead of time gets later. */
@@ -306,14 +304,9 @@ public final class GossipAutoConfiguration {
                     if (!beanName.equals("readinessStateHealthIndicator") || !(bean instanceof HealthIndicator own)) {
                         return bean;
                     }
-                    String name = beans.getBean(GossipProperties.class).readyMembers();
-                    return name == null
-                                    || beans.getBean(GossipProperties.class)
-                                            .remote()
-                                            .isSet()
-                            ? bean
-                            : GatedReadiness.of(
-                                    own, name, beans.getBean(NodeSettings.class).seeds(), beans);
+                    NodeSettings settings = beans.getBean(NodeSettings.class);
+                    String name = settings.properties().readyMembers();
+                    return name == null ? bean : GatedReadiness.of(own, name, settings.seeds(), beans);
                 }
             };
         }

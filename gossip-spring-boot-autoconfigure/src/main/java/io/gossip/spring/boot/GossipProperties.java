@@ -550,10 +550,6 @@ public record GossipProperties(
             sslBundle = textOrNull(sslBundle);
         }
 
-        boolean isSet() {
-            return !urls.isEmpty();
-        }
-
         /** Hides the password, and the URLs, into which it may have been put by mistake. */
         @Override
         public String toString() {

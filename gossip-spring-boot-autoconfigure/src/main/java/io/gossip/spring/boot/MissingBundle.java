@@ -14,8 +14,9 @@ import org.springframework.boot.ssl.SslStoreBundle;
 import org.springframework.core.env.Environment;
 
 /**
- * In an {@link OfflineRun}, and with {@code gossip.remote.urls}, empties the node's SSL bundle if its files cannot be read. Spring Boot would fail before the
- * node exists: it watches the files for {@code reload-on-update}, and reads them for {@code verify-keys} and its meters.
+ * In a run that needs no secrets, empties the node's SSL bundle if its files cannot be read. Spring Boot would fail
+ * before the node exists: it watches the files for {@code reload-on-update}, and reads them for {@code verify-keys} and
+ * its meters.
  */
 final class MissingBundle implements BeanPostProcessor {
 
@@ -42,8 +43,7 @@ final class MissingBundle implements BeanPostProcessor {
         GossipProperties properties = GossipProperties.of(Binder.get(environment));
         String name = properties.ssl().bundle();
         P bundle = name == null ? null : bundles.get(name);
-        if (bundle == null
-                || !(OfflineRun.isUnderWay(properties) || properties.remote().isSet())) {
+        if (bundle == null || NodeSettings.modeOf(properties).needsSecrets()) {
             return;
         }
         try {

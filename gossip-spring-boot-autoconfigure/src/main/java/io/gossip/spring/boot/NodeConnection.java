@@ -6,11 +6,10 @@ import io.gossip.spring.boot.internal.EmergencyFile;
 import io.gossip.spring.boot.internal.NodeKeeper;
 import io.gossip.spring.boot.internal.Poller;
 import io.gossip.spring.boot.internal.export.RemoteLists;
+import io.gossip.spring.boot.internal.node.RunMode;
 import java.time.Duration;
 import java.util.List;
 import org.springframework.context.SmartLifecycle;
-import org.springframework.context.support.DefaultLifecycleProcessor;
-import org.springframework.core.SpringProperties;
 
 /**
  * Disconnects the node from the network while the context is stopped. While it runs, the {@link NodeKeeper} decides. That has a
@@ -34,30 +33,14 @@ final class NodeConnection implements SmartLifecycle {
     private volatile boolean running;
 
     NodeConnection(
-            GossipNode node,
-            GossipProperties properties,
-            EmergencyFile emergency,
-            NodeKeeper keeper,
-            RemoteLists remote) {
+            GossipNode node, NodeSettings settings, EmergencyFile emergency, NodeKeeper keeper, RemoteLists remote) {
         this.node = node;
-        this.properties = properties;
+        this.properties = settings.properties();
         this.emergency = emergency;
         this.keeper = keeper;
         this.remote = remote;
-        this.connects = properties.enabled() && (waitsForTheLifecycle() || emergency.stopsNode());
-    }
-
-    /**
-     * Whether the context will be checkpointed or exit on refresh, so that its beans are started later, on another
-     * machine or never.
-     */
-    static boolean waitsForTheLifecycle() {
-        return isOnRefresh(DefaultLifecycleProcessor.EXIT_PROPERTY_NAME)
-                || isOnRefresh(DefaultLifecycleProcessor.CHECKPOINT_PROPERTY_NAME);
-    }
-
-    static boolean isOnRefresh(String property) {
-        return DefaultLifecycleProcessor.ON_REFRESH_VALUE.equalsIgnoreCase(SpringProperties.getProperty(property));
+        RunMode.Connects when = settings.mode().connects();
+        this.connects = when == RunMode.Connects.LATER || (when == RunMode.Connects.NOW && emergency.stopsNode());
     }
 
     @Override

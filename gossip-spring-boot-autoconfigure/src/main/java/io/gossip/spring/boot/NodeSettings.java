@@ -1,5 +1,6 @@
 package io.gossip.spring.boot;
 
+import io.gossip.CertifiedNames;
 import io.gossip.Gossip;
 import io.gossip.GossipBuilder;
 import io.gossip.discovery.ServiceTags;
@@ -7,7 +8,7 @@ import io.gossip.internal.address.Addresses;
 import io.gossip.memberlist.Cidr;
 import io.gossip.memberlist.MemberlistConfigBuilder;
 import io.gossip.runtime.ConfigurationException;
-import io.gossip.wire.Address;
+import io.gossip.spring.boot.internal.node.RunMode;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
@@ -29,7 +30,8 @@ import org.jspecify.annotations.Nullable;
  * certificates and the advertised address. So an application on a laptop can keep the settings that it has in
  * production. The node still takes whatever answers on loopback for a neighbour, even a forwarded port of a member.
  *
- * @param properties the user's settings
+ * @param mode the kind of run
+ * @param properties the user's settings, without those that this kind of run ignores
  * @param timers the user's changes to the profile
  * @param bindHost address to listen on
  * @param bindPort first port to try
@@ -39,6 +41,7 @@ import org.jspecify.annotations.Nullable;
  * @param tags the node's tags before it offers a service
  */
 record NodeSettings(
+        RunMode mode,
         GossipProperties properties,
         MemberlistProperties timers,
         String bindHost,
@@ -85,13 +88,14 @@ record NodeSettings(
     /**
      * Fills in the defaults.
      *
-     * @param properties the user's settings
+     * @param given the user's settings
      * @param timers the user's changes to the profile
      * @param loadBalancerZone the load balancer's zone, if set
      * @throws ConfigurationException with the invalid property, its value and what is allowed
      */
-    static NodeSettings of(
-            GossipProperties properties, MemberlistProperties timers, @Nullable String loadBalancerZone) {
+    static NodeSettings of(GossipProperties given, MemberlistProperties timers, @Nullable String loadBalancerZone) {
+        RunMode mode = modeOf(given);
+        GossipProperties properties = mode.remoteCaller() ? onThisMachine(given) : given;
         PropertyRules.check(properties);
         PropertyRules.check(timers, properties);
         GossipPorts ports = GossipPorts.of(properties);
@@ -99,23 +103,11 @@ record NodeSettings(
         // The seeds get their port here, so that a customizer that moves this node to another port does not move them.
         List<String> seeds =
                 namingProperties(properties, () -> Addresses.withPort(written, Addresses.port("bind", ports.first())));
-        if (properties.remote().isSet()) {
-            boolean elsewhere = Addresses.areElsewhere(seeds);
-            return new NodeSettings(
-                    properties,
-                    timers,
-                    LOOPBACK,
-                    ports.first(),
-                    Address.MAX_PORT
-                            - ports.first(), // the applications of a laptop may all have the same port from production
-                    elsewhere ? List.of() : seeds,
-                    elsewhere || properties.seeds() == null,
-                    tags(properties, loadBalancerZone));
-        }
         String bindHost = properties.bindAddress() != null
                 ? unbracketed(properties.bindAddress())
                 : Addresses.areElsewhere(seeds) ? ALL_INTERFACES : LOOPBACK;
         return new NodeSettings(
+                mode,
                 properties,
                 timers,
                 bindHost,
@@ -124,6 +116,47 @@ record NodeSettings(
                 seeds,
                 properties.seeds() == null,
                 tags(properties, loadBalancerZone));
+    }
+
+    static RunMode modeOf(GossipProperties properties) {
+        return RunMode.of(properties.enabled(), properties.remote().urls());
+    }
+
+    /** Drops all that ties a node to a network, and its secrets, so that no protected cluster lets it in. */
+    private static GossipProperties onThisMachine(GossipProperties given) {
+        List<String> seeds = given.seeds();
+        boolean localSeeds = seeds != null
+                && seeds.stream().noneMatch(seed -> seed.contains("${")) // a variable that this machine lacks
+                && !namingProperties(given, () -> Addresses.areElsewhere(seeds));
+        return new GossipProperties(
+                given.enabled(),
+                given.nodeName(),
+                LOOPBACK,
+                given.bindPort(),
+                PropertyRules.MAX_FALLBACK, // the applications of a laptop may all have the same port from production
+                /* advertiseAddress= */ null,
+                /* advertisePort= */ 0,
+                localSeeds ? seeds : null,
+                /* snapshotFile= */ null,
+                given.profile(),
+                given.zone(),
+                given.label(),
+                given.compression(),
+                given.compressors(),
+                new GossipProperties.Encryption(null, null, true, true),
+                new GossipProperties.Ssl(null, CertifiedNames.IGNORED, false),
+                given.tags(),
+                given.leaveTimeout(),
+                given.keepInstancesWhenCutOff(),
+                given.expectedMembers(),
+                given.registration(),
+                given.loadbalancer(),
+                /* failFast= */ false,
+                /* allowedNetworks= */ null,
+                given.acceptedLabel(),
+                given.emergencyFile(),
+                /* readyMembers= */ null,
+                given.remote());
     }
 
     /** A builder with what it takes to reach the cluster: address, seeds, timeouts, label, keys and certificate. */
@@ -140,10 +173,7 @@ record NodeSettings(
         ifSet(properties.label(), builder::label);
         ifSet(properties.acceptedLabel(), label -> builder.acceptedLabel(label.equalsIgnoreCase("none") ? "" : label));
         ifSet(properties.compressors(), names -> builder.compressors(names.toArray(String[]::new)));
-        if (properties.remote().isSet()) {
-            return builder; // without secrets, so that no protected cluster lets it in
-        }
-        if (OfflineRun.lacksSecrets(properties, certificates)) {
+        if (OfflineRun.lacksSecrets(this, certificates)) {
             return builder.encryptionKey(OfflineRun.randomKey());
         }
         builder.verifyIncoming(encryption.verifyIncoming())
@@ -173,9 +203,6 @@ record NodeSettings(
                 .tags(TagBudget.check(tags))
                 .serf(serf -> serf.keepWhenCutOff(properties.keepInstancesWhenCutOff()));
         ifSet(properties.nodeName(), builder::name);
-        if (properties.remote().isSet()) {
-            return builder; // the other settings tie it to a network
-        }
         ifSet(properties.advertiseAddress(), host -> builder.advertise(host, properties.advertisePort()));
         ifSet(properties.snapshotFile(), file -> builder.snapshotFile(Path.of(file)));
         ifSet(

@@ -7,31 +7,19 @@ import java.security.SecureRandom;
 import java.util.Base64;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
-import org.springframework.context.aot.AbstractAotProcessor;
-import org.springframework.context.support.DefaultLifecycleProcessor;
-import org.springframework.core.SpringProperties;
 
-/**
- * A run in which the node never connects, and so needs no secrets: a training run, the processing ahead of time, or a
- * processed application that is started with {@code gossip.enabled=false}. A checkpoint is none, because the node
- * connects after the restore.
- */
+/** Lets a run whose node never connects do without the cluster's secrets. */
 final class OfflineRun {
 
     private static final int KEY_BYTES = 32;
 
     private OfflineRun() {}
 
-    static boolean isUnderWay(GossipProperties properties) {
-        return !properties.enabled()
-                || SpringProperties.getFlag(AbstractAotProcessor.AOT_PROCESSING)
-                || NodeConnection.isOnRefresh(DefaultLifecycleProcessor.EXIT_PROPERTY_NAME);
-    }
-
     /** Whether this is such a run, and the key, keyring or certificate that the properties name cannot be read. */
-    static boolean lacksSecrets(GossipProperties properties, Function<String, NodeCertificate> certificates) {
+    static boolean lacksSecrets(NodeSettings settings, Function<String, NodeCertificate> certificates) {
+        GossipProperties properties = settings.properties();
         GossipProperties.Encryption encryption = properties.encryption();
-        return isUnderWay(properties)
+        return !settings.mode().needsSecrets()
                 && (isUnreadable(encryption.key(), KeyText::parse)
                         || isUnreadable(encryption.keyringFile(), file -> new KeyringFile(Path.of(file)).read())
                         || isUnreadable(properties.ssl().bundle(), certificates));

@@ -21,7 +21,7 @@ import org.springframework.util.unit.DataSize;
 /** The starter's own rules for the properties. The core checks what it is given; see {@link NodeSettings}. */
 final class PropertyRules {
 
-    private static final int MAX_FALLBACK = 1000;
+    static final int MAX_FALLBACK = 1000;
 
     private static final Pattern DNS_NAME =
             Pattern.compile("(?=.{1,253}$)(?![0-9.]+$)[\\w-]{1,63}(\\.[\\w-]{1,63})*\\.?");
@@ -62,7 +62,7 @@ final class PropertyRules {
                     "gossip.advertise-port", properties.advertisePort(), "set together with gossip.advertise-address");
         }
         notEmpty("gossip.label", properties.label());
-        if (!OfflineRun.isUnderWay(properties) && !properties.remote().isSet()) {
+        if (NodeSettings.modeOf(properties).needsSecrets()) {
             notEmpty("gossip.ssl.bundle", properties.ssl().bundle());
             notEmpty("gossip.encryption.keyring-file", properties.encryption().keyringFile());
         }

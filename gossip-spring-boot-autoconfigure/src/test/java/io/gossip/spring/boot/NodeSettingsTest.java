@@ -106,6 +106,32 @@ class NodeSettingsTest {
                 .containsExactly(Map.entry("zone", "a"));
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "gossip.seeds, ${SEEDS}",
+        "gossip.seeds, '127.0.0.1,${SEED_HOST}:7946'",
+        "gossip.seeds, 10.0.0.7",
+        "gossip.ready-members, ${READY_MEMBERS}",
+        "gossip.allowed-networks, ${POD_NETWORK}",
+        "gossip.advertise-address, ${POD_IP}",
+        "gossip.bind-address, ${POD_IP}",
+        "gossip.snapshot-file, ${DATA}/snapshot",
+        "gossip.encryption.key, ${KEY}",
+        "gossip.ssl.bundle, ${BUNDLE}",
+        "gossip.fail-fast, true"
+    })
+    void aRemoteCallerIgnoresWhatTiesItToTheClustersNetwork(String property, String value) {
+        assertThat(settings("gossip.remote.urls", "https://localhost", property, value))
+                .isEqualTo(settings("gossip.remote.urls", "https://localhost"));
+    }
+
+    @Test
+    void aRemoteCallerKeepsSeedsOnItsMachine() {
+        assertThat(settings("gossip.remote.urls", "https://localhost", "gossip.seeds", "127.0.0.1")
+                        .seeds())
+                .containsExactly("127.0.0.1:7946");
+    }
+
     private static NodeSettings settings(String... properties) {
         Map<String, String> map = new HashMap<>();
         for (int i = 0; i < properties.length; i += 2) {

@@ -111,7 +111,7 @@ final class GossipOperations {
         this.stopped = stopped;
         this.serf = serf;
         this.ports = GossipPorts.of(properties);
-        this.seeds = properties.seeds() == null ? List.of() : ports.withPort(properties.seeds());
+        this.seeds = properties.seeds() == null ? List.of() : properties.seeds();
         this.service = service;
         this.serviceWeight = serviceWeight;
     }
@@ -288,7 +288,7 @@ final class GossipOperations {
             return member.get().name() + "/" + member.get().address();
         }
         String seed = ports.withPort(List.of(node)).get(0);
-        if (!seeds.contains(seed)) {
+        if (!ports.withPort(seeds).contains(seed)) {
             throw new IllegalArgumentException("'" + node + "' is neither a member nor one of gossip.seeds");
         }
         return seed;
