@@ -1,18 +1,17 @@
 package io.gossip.agent;
 
 import io.gossip.GossipNode;
-import io.gossip.runtime.DaemonThreadFactory;
 import io.gossip.spring.boot.GossipPorts;
 import io.gossip.spring.boot.GossipProperties;
+import io.gossip.spring.boot.internal.Poller;
 import io.gossip.spring.boot.registry.ServiceStatus;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
-import java.util.concurrent.Future;
-import java.util.concurrent.ScheduledThreadPoolExecutor;
-import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -32,9 +31,8 @@ final class Tasks {
     /** Members try to reach a seed that has just left or failed every 2 to 4 seconds. */
     private static final Duration REJOIN_TIME = Duration.ofSeconds(10);
 
-    /** Two threads, so that a check that hangs does not delay the file. */
-    private final ScheduledThreadPoolExecutor timer = new ScheduledThreadPoolExecutor(
-            2, new DaemonThreadFactory("gossip-agent"), new ThreadPoolExecutor.DiscardPolicy());
+    /** Each has a thread of its own, so a check that hangs does not delay the file. */
+    private final List<Poller> pollers = new CopyOnWriteArrayList<>();
 
     @EventListener
     void start(ApplicationReadyEvent event) {
@@ -46,23 +44,20 @@ final class Tasks {
         if (check != null) {
             new ProcessPorts(check, gossip.registration()).checkNode(node.localAddress());
             ServiceStatus status = context.getBean(ServiceStatus.class);
-            repeat(
-                    new Sidecar(check.toString(), () -> check.run(properties.checkTimeout()), status),
-                    properties.checkInterval());
+            Sidecar sidecar = new Sidecar(check.toString(), () -> check.run(properties.checkTimeout()), status);
+            pollers.add(new Poller("gossip-check", properties.checkInterval(), sidecar));
         }
         Path file = properties.file();
         if (file != null) {
             log.info("Writing the members and services to {}", file);
             ClusterFile writer = new ClusterFile(file, node.serf()::members, node.catalog()::current);
-            repeat(writer, FILE_INTERVAL);
-            Future<?> unused = timer.schedule(
-                    () -> {
+            pollers.add(new Poller("gossip-file", FILE_INTERVAL, writer));
+            CompletableFuture.delayedExecutor(REJOIN_TIME.toNanos(), TimeUnit.NANOSECONDS)
+                    .execute(() -> {
                         if (!hasOtherSeeds(gossip, node)) {
                             writer.stopWaiting();
                         }
-                    },
-                    REJOIN_TIME.toNanos(),
-                    TimeUnit.NANOSECONDS);
+                    });
         }
     }
 
@@ -82,21 +77,9 @@ final class Tasks {
                                 address.getAddress().getHostAddress());
     }
 
-    private void repeat(Runnable task, Duration pause) {
-        Runnable guarded = () -> {
-            try {
-                task.run();
-            } catch (RuntimeException e) {
-                log.error("A task of the agent has failed, and will run again", e);
-            }
-        };
-        Future<?> unused = timer.scheduleWithFixedDelay(guarded, 0, pause.toNanos(), TimeUnit.NANOSECONDS);
-    }
-
     /** Comes before the node leaves, so the file keeps the last view of a member. */
     @EventListener(ContextClosedEvent.class)
     void stop() {
-        timer.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
-        timer.shutdown();
+        pollers.forEach(Poller::cancel);
     }
 }

@@ -1,14 +1,10 @@
 package io.gossip.agent.eureka;
 
 import io.gossip.GossipNode;
-import io.gossip.agent.internal.Complaints;
 import io.gossip.agent.internal.Offers;
 import io.gossip.agent.internal.WebServers;
-import io.gossip.runtime.DaemonThreadFactory;
+import io.gossip.spring.boot.internal.Poller;
 import java.time.InstantSource;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import org.apache.tomcat.util.buf.EncodedSolidusHandling;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -33,12 +29,11 @@ final class EurekaServer implements SmartLifecycle {
 
     private static final Logger log = LoggerFactory.getLogger(EurekaServer.class);
 
-    private record Running(WebServer web, ScheduledExecutorService ticks, OldServers oldServers) {}
+    private record Running(WebServer web, Poller ticks, OldServers oldServers) {}
 
     private final GossipNode node;
     private final Offers offers;
     private final EurekaProperties properties;
-    private final Complaints complaints = new Complaints(log);
     private volatile @Nullable Running running;
 
     EurekaServer(GossipNode node, Offers offers, EurekaProperties properties) {
@@ -82,20 +77,7 @@ final class EurekaServer implements SmartLifecycle {
         }
 
         oldServers.start(standIn.leases()::followOverride);
-        ScheduledExecutorService ticks =
-                Executors.newSingleThreadScheduledExecutor(new DaemonThreadFactory("gossip-eureka"));
-        var unused =
-                ticks.scheduleWithFixedDelay(() -> tick(standIn), 0, StandIn.TICK.toMillis(), TimeUnit.MILLISECONDS);
-        running = new Running(web, ticks, oldServers);
-    }
-
-    /** An exception would end the ticks for good. */
-    private void tick(StandIn standIn) {
-        try {
-            standIn.tick();
-        } catch (RuntimeException e) {
-            complaints.warn("tick", "Cannot update the registry: " + e);
-        }
+        running = new Running(web, new Poller("gossip-eureka", StandIn.TICK, standIn::tick), oldServers);
     }
 
     @Override
@@ -105,7 +87,7 @@ final class EurekaServer implements SmartLifecycle {
         if (now != null) {
             now.web.stop();
             now.web.destroy();
-            now.ticks.shutdown();
+            now.ticks.cancel();
             now.oldServers.close();
         }
     }

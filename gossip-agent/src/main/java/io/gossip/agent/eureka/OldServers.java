@@ -8,7 +8,9 @@ import io.gossip.agent.eureka.Instance.Status;
 import io.gossip.agent.internal.Complaints;
 import io.gossip.runtime.DaemonThreadFactory;
 import io.gossip.runtime.Printable;
+import io.gossip.spring.boot.internal.Poller;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -17,14 +19,12 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.http.HttpStatus;
@@ -50,12 +50,11 @@ final class OldServers implements AutoCloseable {
     static final String MARK = "gossip-agent";
 
     private static final Logger log = LoggerFactory.getLogger(OldServers.class);
-    private static final int SECONDS_BETWEEN_FETCHES = 2;
+    private static final Duration BETWEEN_FETCHES = Duration.ofSeconds(2);
     private static final byte[] NOTHING = {};
 
     private final ServerClient servers;
-    private final ScheduledExecutorService fetching =
-            Executors.newSingleThreadScheduledExecutor(new DaemonThreadFactory("gossip-eureka-fetch"));
+    private volatile @Nullable Poller fetching;
 
     /** One thread keeps the requests of a client in order. */
     private final ThreadPoolExecutor forwarding =
@@ -89,7 +88,7 @@ final class OldServers implements AutoCloseable {
             // Tomcat would report a thread that a request starts as a leak.
             forwarding.allowCoreThreadTimeOut(false);
             forwarding.prestartCoreThread();
-            var unused = fetching.scheduleWithFixedDelay(this::fetch, 0, SECONDS_BETWEEN_FETCHES, TimeUnit.SECONDS);
+            fetching = new Poller("gossip-eureka-fetch", BETWEEN_FETCHES, this::fetch);
         }
     }
 
@@ -302,7 +301,7 @@ final class OldServers implements AutoCloseable {
 
     /** Returns whether the requests will be attempted. */
     private boolean forward(Requests requests) {
-        if (servers.isEmpty()) {
+        if (servers.isEmpty() || forwarding.isShutdown()) {
             return false;
         }
         try {
@@ -325,7 +324,7 @@ final class OldServers implements AutoCloseable {
     /** Requests that wait are still sent, for as long as the process lives. */
     @Override
     public void close() {
-        fetching.shutdownNow();
+        Optional.ofNullable(fetching).ifPresent(Poller::cancel);
         forwarding.shutdown();
     }
 }

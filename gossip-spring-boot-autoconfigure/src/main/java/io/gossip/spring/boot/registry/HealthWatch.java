@@ -4,7 +4,6 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
-import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -17,55 +16,50 @@ import org.jspecify.annotations.Nullable;
  */
 final class HealthWatch {
 
-    /** With {@link #LEAST_PATIENCE}, short enough for callers to know within seven seconds. */
+    /** With {@link #MIN_TIMEOUT}, short enough for callers to know within seven seconds. */
     private static final Duration PAUSE = Duration.ofSeconds(3);
 
-    private static final Duration LEAST_PATIENCE = Duration.ofSeconds(3);
-    private static final Duration MOST_PATIENCE = Duration.ofSeconds(30);
+    private static final Duration MIN_TIMEOUT = Duration.ofSeconds(3);
+    private static final Duration MAX_TIMEOUT = Duration.ofSeconds(30);
     private static final Duration SECOND_CHECK_AFTER = Duration.ofMinutes(1);
 
-    private final Scheduler timer;
     private final Supplier<CompletableFuture<Optional<String>>> check;
-    private final Consumer<Optional<String>> onChange;
 
-    private int open;
-    private @Nullable Object awaited;
-    private boolean healthy = true;
+    private @Nullable CompletableFuture<Optional<String>> awaited;
+    private CompletableFuture<?> abandoned = CompletableFuture.completedFuture(null);
+    private long beganAt;
+    private long dueAt;
+    private Optional<String> problem = Optional.empty();
 
     /** Grows after slow checks that succeed, so that an application whose checks are always slow stays healthy. */
-    private long patience = LEAST_PATIENCE.toNanos();
+    private long timeout = MIN_TIMEOUT.toNanos();
 
-    /**
-     * Creates a watch without starting it.
-     *
-     * @param check begins a check, whose result is the problem, if there is one
-     * @param onChange gets the problem when the application becomes unhealthy, and nothing when it recovers
-     */
-    HealthWatch(
-            Scheduler timer, Supplier<CompletableFuture<Optional<String>>> check, Consumer<Optional<String>> onChange) {
-        this.timer = timer;
+    /** @param check begins a check, whose result is the problem, if there is one */
+    HealthWatch(Supplier<CompletableFuture<Optional<String>>> check, long now) {
         this.check = check;
-        this.onChange = onChange;
+        this.dueAt = now;
     }
 
-    void start() {
-        timer.after(Duration.ZERO, this::begin);
-    }
-
-    private void begin() {
-        Object attempt = new Object();
-        awaited = attempt;
-        open++;
-        long began = timer.nanoTime();
-        CompletableFuture<?> unused = check.get()
-                .exceptionally(HealthWatch::problem)
-                .thenAccept(problem -> timer.after(Duration.ZERO, () -> ended(attempt, began, problem)));
-        timer.after(Duration.ofNanos(patience), () -> {
-            if (attempt.equals(awaited)) {
-                found(Optional.of("the health check does not answer"));
-                timer.after(SECOND_CHECK_AFTER, () -> replace(attempt));
+    /** Begins a check if one is due, and returns the current problem. Must be called often, by one thread at a time. */
+    Optional<String> poll(long now) {
+        CompletableFuture<Optional<String>> running = awaited;
+        if (running != null && running.isDone()) {
+            problem = running.exceptionally(HealthWatch::problem).join();
+            awaited = null;
+            dueAt = now + PAUSE.toNanos();
+            if (problem.isEmpty()) {
+                long wanted = Math.max(2 * (now - beganAt), timeout - timeout / 50);
+                timeout = Math.max(MIN_TIMEOUT.toNanos(), Math.min(wanted, MAX_TIMEOUT.toNanos()));
             }
-        });
+        } else if (now - dueAt >= 0 && (running == null || abandoned.isDone())) {
+            awaited = check.get();
+            abandoned = running == null ? abandoned : running;
+            beganAt = now;
+            dueAt = now + timeout + SECOND_CHECK_AFTER.toNanos();
+        } else if (running != null && now - beganAt >= timeout) {
+            problem = Optional.of("the health check does not answer");
+        }
+        return problem;
     }
 
     /** Names only the type, because the message may contain a secret. */
@@ -73,37 +67,5 @@ final class HealthWatch {
         Throwable cause = failure instanceof CompletionException ? failure.getCause() : null;
         return Optional.of("the health check fails with "
                 + (cause != null ? cause : failure).getClass().getName());
-    }
-
-    private void replace(Object attempt) {
-        if (!attempt.equals(awaited)) {
-            return;
-        }
-        if (open == 1) {
-            begin();
-        } else {
-            timer.after(SECOND_CHECK_AFTER, () -> replace(attempt));
-        }
-    }
-
-    private void ended(Object attempt, long began, Optional<String> problem) {
-        open--;
-        if (!attempt.equals(awaited)) {
-            return;
-        }
-        awaited = null;
-        if (problem.isEmpty()) {
-            long wanted = Math.max(2 * (timer.nanoTime() - began), patience - patience / 50);
-            patience = Math.max(LEAST_PATIENCE.toNanos(), Math.min(wanted, MOST_PATIENCE.toNanos()));
-        }
-        timer.after(PAUSE, this::begin);
-        found(problem);
-    }
-
-    private void found(Optional<String> problem) {
-        if (healthy != problem.isEmpty()) {
-            healthy = problem.isEmpty();
-            onChange.accept(problem);
-        }
     }
 }

@@ -3,18 +3,24 @@ package io.gossip.spring.boot.registry;
 import io.gossip.spring.boot.internal.SelfReport;
 import io.gossip.spring.boot.internal.ServedCalls;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Keeps {@linkplain SelfReport what an application tells its callers about itself} up to date. */
+/**
+ * Keeps {@linkplain SelfReport what an application tells its callers about itself} up to date. Each {@link #update}
+ * derives the whole report from the present state, so it makes up for an earlier one that has failed.
+ */
 final class Reporter {
 
     private static final Logger log = LoggerFactory.getLogger(Reporter.class);
@@ -26,81 +32,110 @@ final class Reporter {
     private static final Duration RECOVERY_INTERVAL = Duration.ofSeconds(1);
 
     private final String service;
-    private final Scheduler timer;
+    private final LongSupplier nanoTime;
     private final Consumer<Map<String, String>> announce;
+    private final Runnable wakeUp;
     private final Map<String, String> report = new HashMap<>();
-    private boolean failing;
+    private final List<ServedCalls> calls = new ArrayList<>();
+    private @Nullable Map<String, String> announced;
+    private @Nullable HealthWatch health;
+    private Duration warmUp = Duration.ZERO;
+    private volatile @Nullable Long offeredAt;
+    private long recoveryDueAt;
 
     /**
      * Creates a reporter that reports nothing yet.
      *
      * @param service the name of the service, for the log
      * @param announce gets the whole report after each change
+     * @param wakeUp asks for an {@link #update}; runs on any thread, and must not block
      */
-    Reporter(String service, Scheduler timer, Consumer<Map<String, String>> announce) {
+    Reporter(String service, LongSupplier nanoTime, Consumer<Map<String, String>> announce, Runnable wakeUp) {
         this.service = service;
-        this.timer = timer;
+        this.nanoTime = nanoTime;
         this.announce = announce;
-        announce.accept(Map.of());
+        this.wakeUp = wakeUp;
+        announceChanges();
     }
 
-    void takeOnlyHintedCalls() {
+    synchronized void takeOnlyHintedCalls() {
         set(SelfReport.HINTED_ONLY, "true");
     }
 
     /** Reports the first step now, so that the service is never offered without it, and the others once it is offered. */
-    void warmUp(Duration time, CompletableFuture<?> offered) {
+    synchronized void warmUp(Duration time, CompletableFuture<?> offered) {
+        warmUp = time;
         set(SelfReport.WARMTH, WARMTH.get(0));
         CompletableFuture<?> unused = offered.thenRun(() -> {
-            for (int step = 1; step <= WARMTH.size(); step++) {
-                String warmth = step < WARMTH.size() ? WARMTH.get(step) : null;
-                timer.after(time.dividedBy(WARMTH.size()).multipliedBy(step), () -> set(SelfReport.WARMTH, warmth));
-            }
+            offeredAt = nanoTime.getAsLong();
+            wakeUp.run();
         });
     }
 
     /** @param check begins a health check, whose result is the problem, if there is one */
-    void watchHealth(Supplier<CompletableFuture<Optional<String>>> check) {
-        new HealthWatch(timer, check, this::healthChanged).start();
+    synchronized void watchHealth(Supplier<CompletableFuture<Optional<String>>> check) {
+        health = new HealthWatch(
+                () -> check.get().whenComplete((problem, failure) -> wakeUp.run()), nanoTime.getAsLong());
+        wakeUp.run();
     }
 
-    private void healthChanged(Optional<String> problem) {
-        set(SelfReport.UNHEALTHY, problem.isPresent() ? "true" : null);
-        problem.ifPresentOrElse(
-                why -> log.warn("Telling callers that this instance of {} is unhealthy: {}", service, why),
-                () -> log.info("Telling callers that this instance of {} is healthy again", service));
+    synchronized void watchCalls(ServedCalls served) {
+        calls.add(served);
+        served.onAlarm(wakeUp);
+        wakeUp.run(); // calls may have failed before the registration
     }
 
-    void watchCalls(ServedCalls calls) {
-        Runnable alarm = () -> timer.after(Duration.ZERO, () -> look(calls));
-        calls.onAlarm(alarm);
-        // Calls may have failed before the registration.
-        alarm.run();
+    /** Returns whether time alone can change the report, so that this must be called again soon. */
+    synchronized boolean update() {
+        long now = nanoTime.getAsLong();
+        announceChanges();
+        Long offered = offeredAt;
+        if (offered != null) {
+            long step = (now - offered) / Math.max(1, TimeUnit.NANOSECONDS.convert(warmUp) / WARMTH.size());
+            set(SelfReport.WARMTH, step < WARMTH.size() ? WARMTH.get((int) step) : null);
+        }
+        if (!report.containsKey(SelfReport.FAILING) || now - recoveryDueAt >= 0) {
+            recoveryDueAt = now + RECOVERY_INTERVAL.toNanos();
+            reportFailing(calls.stream().anyMatch(ServedCalls::isFailing));
+        }
+        if (health != null) {
+            reportHealth(health.poll(now));
+        }
+        return health != null
+                || report.containsKey(SelfReport.FAILING)
+                || (offered != null && report.containsKey(SelfReport.WARMTH));
     }
 
-    private void look(ServedCalls calls) {
-        if (!failing && calls.isFailing()) {
-            failing = true;
-            set(SelfReport.FAILING, "true");
-            log.warn("Telling callers that this instance of {} answers its calls with errors", service);
-            awaitRecovery(calls);
+    private void reportHealth(Optional<String> problem) {
+        if (set(SelfReport.UNHEALTHY, problem.isPresent() ? "true" : null)) {
+            problem.ifPresentOrElse(
+                    why -> log.warn("Telling callers that this instance of {} is unhealthy: {}", service, why),
+                    () -> log.info("Telling callers that this instance of {} is healthy again", service));
         }
     }
 
-    private void awaitRecovery(ServedCalls calls) {
-        timer.after(RECOVERY_INTERVAL, () -> {
-            failing = calls.isFailing();
-            if (failing) {
-                awaitRecovery(calls);
-            } else {
-                set(SelfReport.FAILING, null);
-                log.info("Telling callers that this instance of {} no longer answers its calls with errors", service);
-            }
-        });
+    private void reportFailing(boolean failing) {
+        boolean changed = set(SelfReport.FAILING, failing ? "true" : null);
+        if (changed && failing) {
+            log.warn("Telling callers that this instance of {} answers its calls with errors", service);
+        } else if (changed) {
+            log.info("Telling callers that this instance of {} no longer answers its calls with errors", service);
+        }
     }
 
-    private synchronized void set(String key, @Nullable String value) {
+    /** Returns whether the report has changed. */
+    private boolean set(String key, @Nullable String value) {
         report.compute(key, (name, before) -> value);
-        announce.accept(Map.copyOf(report));
+        return announceChanges();
+    }
+
+    private boolean announceChanges() {
+        if (report.equals(announced)) {
+            return false;
+        }
+        Map<String, String> copy = Map.copyOf(report);
+        announce.accept(copy);
+        announced = copy;
+        return true;
     }
 }

@@ -3,15 +3,13 @@ package io.gossip.spring.boot.registry;
 import io.gossip.runtime.ConfigurationException;
 import io.gossip.runtime.DaemonThreadFactory;
 import io.gossip.spring.boot.GossipProperties;
+import io.gossip.spring.boot.internal.Poller;
 import io.gossip.spring.boot.internal.ServedCalls;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Future;
-import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -27,15 +25,23 @@ import org.springframework.util.ClassUtils;
  * <p>The health group {@code readiness} is checked only if the application sets its {@code include} or {@code exclude}.
  * Otherwise the group has just the readiness state, which withdraws the service anyway.
  */
-final class Reporting implements Scheduler {
+final class Reporting {
 
     private static final Logger log = LoggerFactory.getLogger(Reporting.class);
 
-    private final ScheduledThreadPoolExecutor timer = new ScheduledThreadPoolExecutor(
-            1, new DaemonThreadFactory("gossip-report"), new ThreadPoolExecutor.DiscardPolicy());
+    private static final Duration TICK = Duration.ofMillis(250);
+
     private final ThreadPoolExecutor checks = DaemonThreadFactory.executor("gossip-health", 2, 2);
     private final GossipRegistration registration;
     private final GossipServiceRegistry registry;
+    private final Reporter reporter;
+    private volatile boolean stopped;
+
+    /** Guards the next two fields. The threads of calls take it, so it is never held during an update. */
+    private final Object pollerLock = new Object();
+
+    private @Nullable Poller poller;
+    private boolean wokenUp;
 
     /**
      * Starts reporting.
@@ -50,12 +56,9 @@ final class Reporting implements Scheduler {
         this.registration = registration;
         this.registry = registry;
         Supplier<Optional<String>> health = healthCheck(application, settings.health());
-        timer.setKeepAliveTime(10, TimeUnit.SECONDS);
-        timer.allowCoreThreadTimeOut(true);
-        timer.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
         checks.setRejectedExecutionHandler(new ThreadPoolExecutor.DiscardPolicy());
 
-        Reporter reporter = new Reporter(registration.getServiceId(), this, this::announce);
+        reporter = new Reporter(registration.getServiceId(), System::nanoTime, this::announce, this::wakeUp);
         if (settings.hintedOnly()) {
             reporter.takeOnlyHintedCalls();
         }
@@ -99,7 +102,7 @@ final class Reporting implements Scheduler {
 
     private synchronized void announce(Map<String, String> report) {
         try {
-            if (!timer.isShutdown()) {
+            if (!stopped) {
                 registry.report(registration, report);
             }
         } catch (RuntimeException e) {
@@ -107,19 +110,32 @@ final class Reporting implements Scheduler {
         }
     }
 
-    @Override
-    public long nanoTime() {
-        return System.nanoTime();
+    private void wakeUp() {
+        synchronized (pollerLock) {
+            wokenUp = true;
+            if (poller != null) {
+                poller.wakeUp();
+            } else if (!stopped) {
+                poller = new Poller("gossip-report", TICK, this::update);
+            }
+        }
     }
 
-    @Override
-    public void after(Duration delay, Runnable task) {
-        Future<?> unused = timer.schedule(task, TimeUnit.NANOSECONDS.convert(delay), TimeUnit.NANOSECONDS);
+    private void update() {
+        boolean busy = !stopped && reporter.update();
+        synchronized (pollerLock) {
+            if (!busy && !wokenUp && poller != null) {
+                poller.cancel();
+                poller = null;
+            }
+            wokenUp = false;
+        }
     }
 
     /** Ends all changes of the report. The last one holds as long as the service is offered. */
     synchronized void stop() {
-        timer.shutdown();
+        stopped = true;
+        wakeUp();
         checks.shutdown();
     }
 }

@@ -6,6 +6,7 @@ import io.gossip.runtime.EventLoop;
 import io.gossip.runtime.OrderedDispatcher;
 import io.gossip.runtime.StallListener;
 import io.gossip.runtime.Timer;
+import io.gossip.spring.boot.internal.Poller;
 import io.gossip.virtual.VirtualEventLoop;
 import io.gossip.virtual.VirtualNetwork;
 import io.gossip.virtual.VirtualTime;
@@ -14,9 +15,8 @@ import io.gossip.wire.Address;
 import java.time.Duration;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ScheduledFuture;
-import java.util.concurrent.ScheduledThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -41,12 +41,18 @@ final class RunningNetwork implements AutoCloseable {
     private volatile long nanos = time.nanoTime();
     private volatile boolean stopped;
     private volatile @Nullable Thread thread;
-    private final ScheduledThreadPoolExecutor executor =
-            new ScheduledThreadPoolExecutor(1, new DaemonThreadFactory("gossip-virtual-network"));
+    private final ExecutorService executor =
+            Executors.newSingleThreadExecutor(new DaemonThreadFactory("gossip-virtual-network"));
+    private final Poller clock;
 
     RunningNetwork() {
-        ScheduledFuture<?> unused = executor.scheduleWithFixedDelay(
-                () -> advance(stopped ? Duration.ZERO : STEP), 0, STEP.toMillis(), TimeUnit.MILLISECONDS);
+        step(); // finds out which thread runs the nodes
+        clock = new Poller("gossip-virtual-clock", STEP, this::step);
+    }
+
+    private void step() {
+        CompletableFuture.runAsync(() -> advance(stopped ? Duration.ZERO : STEP), executor)
+                .join();
     }
 
     /** Returns an environment for a node at an unused address. */
@@ -93,6 +99,7 @@ final class RunningNetwork implements AutoCloseable {
 
     @Override
     public void close() {
+        clock.stop();
         executor.shutdownNow();
     }
 

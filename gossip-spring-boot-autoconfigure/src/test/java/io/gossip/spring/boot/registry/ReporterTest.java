@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.PriorityQueue;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -26,10 +27,13 @@ class ReporterTest {
 
     private final VirtualTimer timer = new VirtualTimer();
     private final List<Map<String, String>> reports = new ArrayList<>();
-    private final Reporter reporter = new Reporter("billing", timer, reports::add);
+    private final Reporter reporter =
+            new Reporter("billing", timer::nanoTime, this::announce, () -> timer.after(Duration.ZERO, this::update));
     private final ServedCalls calls = new ServedCalls(timer::nanoTime);
 
     private final List<CompletableFuture<Optional<String>>> checks = new ArrayList<>();
+    private boolean announcingFails;
+    private boolean tickIsDue;
     private Optional<String> health = UP;
     private Duration checkTakes = Duration.ZERO;
 
@@ -185,6 +189,59 @@ class ReporterTest {
         assertThat(reports).isEmpty();
     }
 
+    @Test
+    void checksGoOnAfterOneCouldNotBegin() {
+        AtomicInteger attempts = new AtomicInteger();
+        reporter.watchHealth(() -> {
+            if (attempts.incrementAndGet() == 2) {
+                throw new OutOfMemoryError("unable to create native thread");
+            }
+            return CompletableFuture.completedFuture(attempts.get() == 1 ? UP : DOWN);
+        });
+
+        pass(4_000);
+
+        assertThat(report().unhealthy()).isTrue();
+    }
+
+    @Test
+    void aRecoveryIsStillReportedAfterAnError() {
+        reporter.watchCalls(calls);
+        fail(5);
+        calls.record(Outcome.SUCCEEDED);
+        announcingFails = true;
+        pass(5_000);
+        assertThat(report().failing()).isTrue();
+
+        announcingFails = false;
+        pass(250);
+        assertThat(report().failing()).isFalse();
+    }
+
+    private void announce(Map<String, String> report) {
+        if (announcingFails) {
+            throw new OutOfMemoryError();
+        }
+        reports.add(report);
+    }
+
+    /** Repeats the update as {@link Reporting} does. */
+    private void update() {
+        boolean again;
+        try {
+            again = reporter.update();
+        } catch (OutOfMemoryError e) {
+            again = true;
+        }
+        if (again && !tickIsDue) {
+            tickIsDue = true;
+            timer.after(Duration.ofMillis(250), () -> {
+                tickIsDue = false;
+                update();
+            });
+        }
+    }
+
     private void watchHealth() {
         reporter.watchHealth(() -> {
             CompletableFuture<Optional<String>> check = new CompletableFuture<>();
@@ -218,17 +275,15 @@ class ReporterTest {
 
     private record Task(long due, Runnable action) {}
 
-    private static final class VirtualTimer implements Scheduler {
+    private static final class VirtualTimer {
         private final PriorityQueue<Task> tasks = new PriorityQueue<>(Comparator.comparingLong(Task::due));
         private long now;
 
-        @Override
-        public long nanoTime() {
+        long nanoTime() {
             return now;
         }
 
-        @Override
-        public void after(Duration delay, Runnable task) {
+        void after(Duration delay, Runnable task) {
             tasks.add(new Task(now + delay.toNanos(), task));
         }
     }
