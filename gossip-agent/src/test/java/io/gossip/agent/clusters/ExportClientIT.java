@@ -14,6 +14,7 @@ import io.gossip.agent.internal.Http;
 import io.gossip.spring.boot.internal.export.ExportClient;
 import io.gossip.spring.boot.internal.export.Exporters;
 import io.gossip.testing.Authority;
+import io.gossip.testing.FreePorts;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -133,6 +134,20 @@ class ExportClientIT {
     }
 
     @Test
+    void aDeadProxyIsNamedInPlaceOfTheAgent() throws Exception {
+        URI url = serve();
+        int port = FreePorts.first();
+        ProxySelector before = ProxySelector.getDefault();
+        stops.add(() -> ProxySelector.setDefault(before));
+        ProxySelector.setDefault(ProxySelector.of(new InetSocketAddress("127.0.0.1", port)));
+
+        assertThatIOException()
+                .isThrownBy(() -> client().to(url, null).next(null))
+                .isInstanceOf(Exporters.UnreachableException.class)
+                .withMessageStartingWith("the proxy 127.0.0.1:" + port + " cannot be reached: ");
+    }
+
+    @Test
     void theDocumentOfTheStatus503IsAPartialExport() throws Exception {
         URI url = serve(InetAddress.getLoopbackAddress(), exchange -> {
             exchange.getResponseHeaders().add("Content-Type", "application/json");
@@ -161,6 +176,7 @@ class ExportClientIT {
 
         assertThatIOException()
                 .isThrownBy(() -> client().to(url, null).next(null))
+                .isNotInstanceOf(Exporters.UnreachableException.class)
                 .withMessageContaining(reason);
     }
 

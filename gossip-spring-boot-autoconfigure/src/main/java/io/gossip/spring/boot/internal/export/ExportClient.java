@@ -7,10 +7,12 @@ import java.io.InputStream;
 import java.net.ConnectException;
 import java.net.HttpURLConnection;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.NoRouteToHostException;
 import java.net.Proxy;
 import java.net.ProxySelector;
 import java.net.SocketException;
+import java.net.SocketTimeoutException;
 import java.net.URI;
 import java.net.UnknownHostException;
 import java.nio.charset.StandardCharsets;
@@ -103,12 +105,17 @@ public final class ExportClient implements Exporters {
     public List<InetAddress> addressesOf(URI url) {
         try {
             // A proxy looks the name up itself, and may be the only one that can.
-            return ProxySelector.getDefault().select(url).get(0).type() == Proxy.Type.DIRECT
+            return proxyFor(url).type() == Proxy.Type.DIRECT
                     ? List.of(InetAddress.getAllByName(url.getHost()))
                     : List.of();
         } catch (UnknownHostException reportedByTheRequest) {
             return List.of();
         }
+    }
+
+    private static Proxy proxyFor(URI url) {
+        ProxySelector selector = ProxySelector.getDefault();
+        return selector == null ? Proxy.NO_PROXY : selector.select(url).get(0);
     }
 
     @Override
@@ -155,25 +162,35 @@ public final class ExportClient implements Exporters {
         try {
             return answer(connection, known != null);
         } catch (IOException | RuntimeException e) { // a connection that is closed meanwhile may throw anything
-            throw new IOException(
-                    end.isDone() ? "its answer takes more than " + LONGEST_REQUEST.toSeconds() + " s" : reason(e), e);
+            throw end.isDone()
+                    ? new IOException("its answer takes more than " + LONGEST_REQUEST.toSeconds() + " s", e)
+                    : explained(e, proxyFor(url));
         } finally {
             end.complete(null);
         }
     }
 
     /** With TLS 1.3, a client whose certificate is refused often sees no more than a broken connection. */
-    private String reason(Exception failure) {
-        boolean unreachable = failure instanceof ConnectException || failure instanceof NoRouteToHostException;
+    private IOException explained(Exception failure, Proxy proxy) {
+        boolean unknown = failure instanceof UnknownHostException;
+        boolean unreachable =
+                unknown || failure instanceof ConnectException || failure instanceof NoRouteToHostException;
         boolean broken = failure instanceof SSLException || (failure instanceof SocketException && !unreachable);
-        if (failure instanceof UnknownHostException) {
-            return "the name of its host is unknown";
-        }
+        String advice = broken ? certificateAdvice() : "";
+        String reason = unknown ? "the name of its host is unknown" : failure.getMessage() + advice;
         if (failure instanceof SSLException && failure.getCause() instanceof CertificateException refused) {
-            return "its certificate is not accepted: "
+            reason = "its certificate is not accepted: "
                     + NestedExceptionUtils.getMostSpecificCause(refused).getMessage();
         }
-        return failure.getMessage() + (broken ? certificateAdvice() : "");
+        if (proxy.address() instanceof InetSocketAddress address) {
+            String name = "the proxy " + address.getHostString() + ":" + address.getPort();
+            reason = (unreachable ? name + " cannot be reached: " : "through " + name + ": ") + reason;
+        }
+        return unreachable
+                        || failure instanceof SocketTimeoutException
+                        || (failure instanceof SocketException && advice.isEmpty())
+                ? new UnreachableException(reason, failure)
+                : new IOException(reason, failure);
     }
 
     private String certificateAdvice() {

@@ -154,7 +154,8 @@ public final class ExportPoller<T> {
                 long began = nanoTime.getAsLong();
                 answered(this, requests.next(tagFor(this)), began);
             } catch (Throwable e) { // also an export that does not fit into the heap
-                passOver(this, null, Printable.of(String.valueOf(e.getMessage())), pace.afterRefusal);
+                Duration pause = e instanceof Exporters.UnreachableException ? pace.pause : pace.afterRefusal;
+                passOver(this, null, Printable.of(String.valueOf(e.getMessage())), pause);
             }
         }
     }

@@ -56,6 +56,16 @@ public interface Exporters {
         }
     }
 
+    /** The network has failed, so the request has cost the exporter next to nothing. */
+    final class UnreachableException extends IOException {
+
+        private static final long serialVersionUID = 1;
+
+        UnreachableException(String reason, @Nullable Throwable cause) {
+            super(reason, cause);
+        }
+    }
+
     /** Requests to one exporter, one at a time. */
     interface Requests {
 

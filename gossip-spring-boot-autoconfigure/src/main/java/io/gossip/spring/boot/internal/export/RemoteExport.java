@@ -22,9 +22,9 @@ public final class RemoteExport implements ExportPoller.Listener<Map<String, Lis
 
     /**
      * A change arrives well within 10 s. Long polling would hold one of the agent's threads for each caller, and the
-     * links between regions need those.
+     * links between regions need those. After a partial export or a refusal, each request costs the agent a handshake.
      */
-    static final ExportPoller.Pace PACE = new ExportPoller.Pace(false, Duration.ofSeconds(4), Duration.ofSeconds(4));
+    static final ExportPoller.Pace PACE = new ExportPoller.Pace(false, Duration.ofSeconds(4), Duration.ofSeconds(15));
 
     /** Longer than any request. */
     private static final Duration DOWNLOAD_TIMEOUT = Duration.ofSeconds(30);

@@ -112,7 +112,12 @@ public final class RemoteLists {
         };
         if (status != logged && status == Status.WHOLE) {
             log.info("The cluster in gossip.remote.urls offers {} services", services.size());
-        } else if (status != logged && status == Status.FAILED) {
+        } else if (status != logged && status == Status.PARTIAL) {
+            log.warn(
+                    "Cannot get the whole list from gossip.remote.urls, and will keep trying. {} services are known. The"
+                            + " agents are starting, are cut off, or have not yet seen an instance of a service that they export",
+                    services.size());
+        } else if (status != logged) {
             log.warn(
                     "Cannot read the services from gossip.remote.urls, and will keep trying{}: {}",
                     services.isEmpty() ? "" : ". The last lists stay in use for an hour",

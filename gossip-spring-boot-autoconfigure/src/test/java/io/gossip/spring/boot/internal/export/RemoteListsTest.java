@@ -22,6 +22,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The agents are named a and b. A request to an agent without an answer is refused. */
@@ -163,6 +164,32 @@ class RemoteListsTest implements Exporters {
     }
 
     @Test
+    void warnsOnceOfAPartialExportEvenIfItIsEmpty() {
+        answers.put("a", new Download(null, json("{'live':{}}"), false));
+
+        assertThat(LoggedWarnings.of(RemoteLists.class, this::poll))
+                .contains("Cannot get the whole list", "0 services");
+        assertThat(LoggedWarnings.of(RemoteLists.class, this::poll)).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"whole, 15", "unreachable, 15", "partial, 4", "refused, 4"})
+    void pausesLongerAfterAnAnswerThatCostsAHandshake(String answer, int requestsInAMinute) {
+        switch (answer) {
+            case "whole" -> answers.put("a", whole("1"));
+            case "partial" -> answers.put("a", new Download(null, json("{'live':{}}"), false));
+            case "refused" -> answers.put("a", new Download(null, json("<html>"), true));
+            default -> answers.clear();
+        }
+
+        for (int second = 0; second < 60; second++) {
+            pollAfter(Duration.ofSeconds(1));
+        }
+
+        assertThat(asked).filteredOn("a"::equals).hasSize(requestsInAMinute);
+    }
+
+    @Test
     void asksAtOnceAfterARestart() {
         poll();
         export.close();
@@ -200,7 +227,7 @@ class RemoteListsTest implements Exporters {
                 whileAIsAsked.run();
             }
             if (!answers.containsKey(agent)) {
-                throw new IOException("refused");
+                throw new UnreachableException("refused", null);
             }
             return answers.get(agent);
         };
