@@ -12,15 +12,15 @@ import io.gossip.spring.boot.event.GossipQueryHandler;
 import io.gossip.spring.boot.event.GossipSubscriptions;
 import io.gossip.spring.boot.event.internal.GossipEventPublisherFactory;
 import io.gossip.spring.boot.internal.EmergencyFile;
-import io.gossip.spring.boot.internal.GatedReadiness;
 import io.gossip.spring.boot.internal.MisspelledProperties;
-import io.gossip.spring.boot.internal.NodeKeeper;
 import io.gossip.spring.boot.internal.SpareLists;
 import io.gossip.spring.boot.internal.SpringTests;
 import io.gossip.spring.boot.internal.export.RemoteExport;
 import io.gossip.spring.boot.internal.export.RemoteLists;
 import io.gossip.spring.boot.internal.migration.OldProperties;
-import io.gossip.spring.boot.internal.node.RunMode;
+import io.gossip.spring.boot.internal.node.ConnectionState;
+import io.gossip.spring.boot.internal.node.GatedReadiness;
+import io.gossip.spring.boot.internal.node.NodeSupervisor;
 import io.gossip.transport.AddressLookup;
 import io.gossip.transport.TransportFactory;
 import io.gossip.wire.CodecFactory;
@@ -64,7 +64,7 @@ import org.springframework.core.metrics.StartupStep;
  * Runs a gossip node for as long as the application runs.
  *
  * <p>The node joins the cluster when its bean is created, and look-ups of services wait for that for a moment.
- * If the JVM exits or takes a checkpoint on refresh, {@link NodeConnection} connects the node later.
+ * If the JVM exits or takes a checkpoint on refresh, {@link NodeSupervisor} connects the node later.
  * The node offers a service only once the application accepts traffic (package {@code registry}), and leaves before the
  * web server stops ({@link GossipNodeLifecycle}).
  *
@@ -129,11 +129,6 @@ public final class GossipAutoConfiguration {
     }
 
     @Bean
-    NodeCloser gossipNodeCloser(GossipProperties properties) {
-        return new NodeCloser(properties.leaveTimeout());
-    }
-
-    @Bean
     @ConditionalOnMissingBean
     SpareLists gossipSpareLists() {
         return new SpareLists();
@@ -145,14 +140,33 @@ public final class GossipAutoConfiguration {
         return new EmergencyFile(properties.enabled() ? properties.emergencyFile() : null, lists);
     }
 
-    // NodeCloser closes the node: the inferred destroy method, close(), would wait for the leave a second time.
+    // A child context must not disconnect the node of its parent when it closes.
+    @Bean
+    @ConditionalOnMissingBean
+    NodeSupervisor gossipNodeSupervisor(
+            NodeSettings settings,
+            ObjectProvider<GossipNode> node,
+            EmergencyFile emergency,
+            SpareLists lists,
+            ObjectProvider<RemoteLists> remote) {
+        return new NodeSupervisor(
+                settings.mode(),
+                node::getObject,
+                settings::connect,
+                settings.properties().leaveTimeout(),
+                emergency,
+                lists,
+                remote::getObject,
+                System::nanoTime);
+    }
+
+    // The supervisor closes the node: the inferred destroy method, close(), would wait for the leave a second time.
     @Bean(destroyMethod = "")
     @ConditionalOnMissingBean
     GossipNode gossipNode(
             NodeSettings settings,
             GossipEventPublisher events,
-            NodeCloser closer,
-            EmergencyFile emergency,
+            NodeSupervisor supervisor,
             ApplicationStartup startup,
             ObjectProvider<SslBundles> bundles,
             ObjectProvider<MemberlistMetrics> metrics,
@@ -170,7 +184,7 @@ public final class GossipAutoConfiguration {
         }
         MemberlistMetrics reports = metrics.getIfAvailable(() -> MemberlistMetrics.NONE);
         GossipBuilder builder = settings.node(bundle -> NodeCertificate.of(bundle, bundles.getIfAvailable()))
-                .connected(settings.mode().connects() == RunMode.Connects.NOW && !emergency.stopsNode())
+                .connected(supervisor.connectsAtOnce())
                 .metrics(reports)
                 // Events queue up in the publisher, so the node cannot see that listeners are slow: the publisher
                 // reports merged events.
@@ -178,7 +192,8 @@ public final class GossipAutoConfiguration {
         customizers.orderedStream().forEach(customizer -> customizer.customize(builder));
         StartupStep step = startup.start("gossip.node.start");
         try {
-            GossipNode node = closer.closeInTheEnd(NodeSettings.namingProperties(properties, builder::start));
+            GossipNode node = NodeSettings.namingProperties(properties, builder::start);
+            supervisor.own(node);
             FailFast.check(node, properties);
             return node;
         } finally {
@@ -253,42 +268,22 @@ public final class GossipAutoConfiguration {
         };
     }
 
-    @Bean
-    @ConditionalOnMissingBean
-    NodeKeeper gossipNodeKeeper(GossipNode node, EmergencyFile emergency, SpareLists lists) {
-        return new NodeKeeper(node, emergency::stopsNode, lists, System::nanoTime);
-    }
-
     /** Tests and runs whose node is not connected ask no export either, and so need no password. */
     @Bean(destroyMethod = "stop")
     @ConditionalOnMissingBean
     RemoteLists gossipRemoteLists(
-            NodeSettings settings,
-            GossipNode node,
-            SpareLists lists,
-            EmergencyFile emergency,
-            ObjectProvider<SslBundles> bundles) {
-        RunMode mode = settings.mode();
-        boolean connects = node.isConnected() || mode.connects() == RunMode.Connects.LATER || emergency.stopsNode();
-        RemoteExport export = !connects || !mode.remoteCaller() || mode.connects() == RunMode.Connects.NEVER
+            NodeSettings settings, NodeSupervisor supervisor, SpareLists lists, ObjectProvider<SslBundles> bundles) {
+        RemoteExport export = !settings.mode().remoteCaller() || supervisor.state() == ConnectionState.OFFLINE
                 ? null
                 : RemoteCluster.connect(
                         settings.properties().remote(),
                         (name, client) -> client.follow(
                                 bundles.getIfAvailable(DefaultSslBundleRegistry::new), RemoteCluster.BUNDLE, name));
         RemoteLists remote = new RemoteLists(export, lists, System::nanoTime);
-        if (node.isConnected()) {
+        if (supervisor.connectsAtOnce()) {
             remote.start();
         }
         return remote;
-    }
-
-    // A child context must not disconnect the node of its parent when it closes.
-    @Bean
-    @ConditionalOnMissingBean
-    NodeConnection gossipNodeConnection(
-            GossipNode node, NodeSettings settings, EmergencyFile emergency, NodeKeeper keeper, RemoteLists remote) {
-        return new NodeConnection(node, settings, emergency, keeper, remote);
     }
 
     /** Not conditional on {@code gossip.ready-members}, which an application that was processed ahead of time gets later. */

@@ -4,6 +4,7 @@ import io.gossip.GossipNode;
 import io.gossip.discovery.Catalog;
 import io.gossip.internal.Internal;
 import io.gossip.serf.MemberStatus;
+import io.gossip.spring.boot.internal.node.NodeSupervisor;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -28,7 +29,7 @@ import org.springframework.core.Ordered;
  * servers stop in the very first phase, and Spring limits the duration of each phase. If the application delivers
  * events on other threads, the node leaves in {@link #PHASE}, which precedes the graceful shutdown of the web server.
  *
- * <p>A context that is only stopped, and may be started again, does not leave here; see {@link NodeConnection}.
+ * <p>A context that is only stopped, and may be started again, does not leave here; see {@link NodeSupervisor}.
  */
 @Internal
 public final class GossipNodeLifecycle
@@ -119,11 +120,7 @@ public final class GossipNodeLifecycle
         if (offersService()) {
             serviceWithdrawn();
         }
-        try {
-            NodeCloser.leave(node, leaveTimeout);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
+        NodeSupervisor.leave(node, leaveTimeout);
         if (called) {
             drain();
         }

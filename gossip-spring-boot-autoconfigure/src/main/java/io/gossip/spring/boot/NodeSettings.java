@@ -3,6 +3,7 @@ package io.gossip.spring.boot;
 import io.gossip.CertifiedNames;
 import io.gossip.Gossip;
 import io.gossip.GossipBuilder;
+import io.gossip.GossipNode;
 import io.gossip.discovery.ServiceTags;
 import io.gossip.internal.address.Addresses;
 import io.gossip.memberlist.Cidr;
@@ -210,6 +211,15 @@ record NodeSettings(
                 networks -> builder.memberlist(memberlist -> memberlist.allowedNetworks(
                         networks.stream().map(Cidr::parse).toList())));
         return builder;
+    }
+
+    /** Connects a node that was built without sockets, and fails as its start would have. */
+    void connect(GossipNode node) {
+        namingProperties(properties, () -> {
+            node.connect();
+            return node;
+        });
+        FailFast.check(node, properties);
     }
 
     /**

@@ -12,6 +12,7 @@ import io.gossip.spring.boot.internal.EmergencyFile;
 import io.gossip.spring.boot.internal.MisspelledProperties;
 import io.gossip.spring.boot.internal.OverloadedZones;
 import io.gossip.spring.boot.internal.ServiceWeight;
+import io.gossip.spring.boot.internal.node.NodeSupervisor;
 import io.gossip.spring.boot.registry.ServiceStatus;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -114,8 +115,8 @@ public final class GossipEndpointAutoConfiguration {
             GossipProperties properties,
             ObjectProvider<ServiceStatus> serviceStatus,
             ObjectProvider<ServiceWeight> serviceWeight,
-            EmergencyFile emergency) {
-        return new GossipOperations(serf, properties, serviceStatus, serviceWeight, emergency::stopsNode);
+            NodeSupervisor supervisor) {
+        return new GossipOperations(serf, properties, serviceStatus, serviceWeight, supervisor::isStopped);
     }
 
     @Bean

@@ -3,8 +3,8 @@ package io.gossip.spring.boot.actuate;
 import io.gossip.GossipNode;
 import io.gossip.spring.boot.GossipAutoConfiguration;
 import io.gossip.spring.boot.internal.EmergencyFile;
-import io.gossip.spring.boot.internal.NodeKeeper;
 import io.gossip.spring.boot.internal.export.RemoteLists;
+import io.gossip.spring.boot.internal.node.NodeSupervisor;
 import java.util.Optional;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
@@ -27,13 +27,18 @@ public final class GossipHealthContributorAutoConfiguration {
     @Fallback
     @ConditionalOnMissingBean(name = {"gossipHealthIndicator", "gossipHealthContributor"})
     HealthContributor gossipHealthContributor(
-            GossipNode node, Environment environment, EmergencyFile emergency, NodeKeeper keeper, RemoteLists remote) {
+            GossipNode node,
+            Environment environment,
+            EmergencyFile emergency,
+            NodeSupervisor supervisor,
+            RemoteLists remote) {
         boolean downWhenIsolated =
                 environment.getProperty("management.health.gossip.down-when-isolated", Boolean.class, false);
         return new GossipHealthIndicator(node, downWhenIsolated, health -> {
             Optional.ofNullable(emergency.status()).ifPresent(status -> health.withDetail("emergencyFile", status));
             Optional.ofNullable(remote.trouble()).ifPresent(why -> health.withDetail("remote", why));
-            Optional.ofNullable(keeper.trouble()).ifPresent(why -> health.down().withDetail("error", why));
+            Optional.ofNullable(supervisor.trouble())
+                    .ifPresent(why -> health.down().withDetail("error", why));
         });
     }
 }

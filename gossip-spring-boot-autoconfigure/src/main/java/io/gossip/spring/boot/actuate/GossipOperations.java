@@ -11,8 +11,8 @@ import io.gossip.serf.QueryResult;
 import io.gossip.serf.Serf;
 import io.gossip.spring.boot.GossipPorts;
 import io.gossip.spring.boot.GossipProperties;
-import io.gossip.spring.boot.internal.EmergencyFile;
 import io.gossip.spring.boot.internal.ServiceWeight;
+import io.gossip.spring.boot.internal.node.NodeSupervisor;
 import io.gossip.spring.boot.registry.ServiceStatus;
 import io.gossip.wire.Bytes;
 import java.util.List;
@@ -215,7 +215,7 @@ final class GossipOperations {
             }
             // A node that sees only itself would report that all members have got the new key.
             if (stopped.getAsBoolean() && !OF_THIS_INSTANCE.contains(operation)) {
-                throw new IllegalStateException(EmergencyFile.STOPPED);
+                throw new IllegalStateException(NodeSupervisor.STOPPED_MESSAGE);
             }
             Map<String, Object> result = switch (operation) {
                 case LEAVE -> leave();

@@ -5,8 +5,8 @@ import io.gossip.GossipNode;
 import io.gossip.serf.Serf;
 import io.gossip.spring.boot.GossipAutoConfiguration;
 import io.gossip.spring.boot.GossipProperties;
-import io.gossip.spring.boot.internal.EmergencyFile;
 import io.gossip.spring.boot.internal.SpringTests;
+import io.gossip.spring.boot.internal.node.NodeSupervisor;
 import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
@@ -45,7 +45,7 @@ public final class GossipBusAutoConfiguration {
             @Qualifier("busJsonConverter") MessageConverter converter,
             BusConsumer consumer,
             GossipProperties gossip,
-            EmergencyFile emergency,
+            NodeSupervisor supervisor,
             ListableBeanFactory beans) {
         if (gossip.ssl().names() == CertifiedNames.VERIFIED) {
             warnOfListener(
@@ -63,7 +63,7 @@ public final class GossipBusAutoConfiguration {
                 new BusJson(mapper.getIfAvailable(JsonMapper::shared), converter),
                 consumer,
                 () -> serf.encrypted() || (test && !node.isConnected()),
-                emergency::stopsNode);
+                supervisor::isStopped);
     }
 
     /** Verified names promise protection from a compromised member, but an event has no proven sender. */

@@ -3,7 +3,7 @@ package io.gossip.spring.boot.bus;
 import io.gossip.runtime.LogLimiter;
 import io.gossip.serf.Serf;
 import io.gossip.spring.boot.event.GossipUserEvent;
-import io.gossip.spring.boot.internal.EmergencyFile;
+import io.gossip.spring.boot.internal.node.NodeSupervisor;
 import java.time.Duration;
 import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
@@ -99,7 +99,7 @@ final class GossipBusBridge implements BusBridge, DisposableBean {
         }
         if (event.getSource() instanceof AbstractBusEndpoint) {
             if (stopped.getAsBoolean()) {
-                throw new IllegalStateException(EmergencyFile.STOPPED);
+                throw new IllegalStateException(NodeSupervisor.STOPPED_MESSAGE);
             }
             sender.sendAndWait(json.write(event));
         } else {

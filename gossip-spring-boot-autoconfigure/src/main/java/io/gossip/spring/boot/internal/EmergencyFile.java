@@ -32,9 +32,6 @@ public final class EmergencyFile {
 
     private static final Logger log = LoggerFactory.getLogger(EmergencyFile.class);
 
-    /** The answer to an operator who tries to reach other members. */
-    public static final String STOPPED = "The emergency file stops this node, so it reaches no other member";
-
     private static final int MOST_NAMED = 10;
 
     /**

@@ -8,7 +8,7 @@ import io.gossip.GossipNode;
 import io.gossip.serf.Serf;
 import io.gossip.spring.boot.BreakableNode;
 import io.gossip.spring.boot.event.GossipUserEvent;
-import io.gossip.spring.boot.internal.EmergencyFile;
+import io.gossip.spring.boot.internal.node.NodeSupervisor;
 import io.gossip.spring.boot.registry.GossipRegistration;
 import io.gossip.spring.boot.registry.GossipServiceRegistry;
 import io.gossip.testing.FreePorts;
@@ -102,7 +102,7 @@ class BadDayIT {
         assertThat(get("/health/gossip")).contains("UP", "emergencyFile", "lists billing (1), and it stops the node");
         assertThat(get("/gossippage/state")).contains("lists billing (1)");
         assertThat(gauge()).isOne();
-        assertThat(post(Map.of("operation", "reachability"))).contains(EmergencyFile.STOPPED);
+        assertThat(post(Map.of("operation", "reachability"))).contains(NodeSupervisor.STOPPED_MESSAGE);
         assertThat(file()).as("the application never writes it").hasContent(STOPPED);
 
         Files.delete(file());

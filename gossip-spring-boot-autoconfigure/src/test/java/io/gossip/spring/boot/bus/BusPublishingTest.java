@@ -17,7 +17,7 @@ import io.gossip.runtime.Subscription;
 import io.gossip.serf.Serf;
 import io.gossip.spring.boot.GossipAutoConfiguration;
 import io.gossip.spring.boot.GossipBuilderCustomizer;
-import io.gossip.spring.boot.internal.EmergencyFile;
+import io.gossip.spring.boot.internal.node.NodeSupervisor;
 import io.gossip.spring.boot.test.VirtualMembers;
 import io.gossip.wire.Bytes;
 import java.time.Duration;
@@ -123,7 +123,7 @@ class BusPublishingTest {
 
         assertThatIllegalStateException()
                 .isThrownBy(() -> stopped.send(new RefreshRemoteApplicationEvent(endpoint, "shop:1", () -> "**")))
-                .withMessage(EmergencyFile.STOPPED);
+                .withMessage(NodeSupervisor.STOPPED_MESSAGE);
     }
 
     @Test

@@ -1,4 +1,4 @@
-package io.gossip.spring.boot.internal;
+package io.gossip.spring.boot.internal.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,4 +1,4 @@
-package io.gossip.spring.boot.internal;
+package io.gossip.spring.boot.internal.node;
 
 import io.gossip.internal.address.Addresses;
 import io.gossip.memberlist.SeedAddress;

@@ -1,4 +1,4 @@
-package io.gossip.spring.boot.internal;
+package io.gossip.spring.boot.internal.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -8,6 +8,12 @@ import io.gossip.GossipBuilder;
 import io.gossip.GossipNode;
 import io.gossip.serf.SerfState;
 import io.gossip.spring.boot.BreakableNode;
+import io.gossip.spring.boot.internal.EmergencyFile;
+import io.gossip.spring.boot.internal.SpareLists;
+import io.gossip.spring.boot.internal.export.RemoteLists;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,13 +22,16 @@ import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
-/** Real nodes, and a keeper in virtual time. The kept node is the seed, so it has no member to ask by itself. */
-class NodeKeeperIT {
+/** Real nodes, and a supervisor in virtual time. Its node is the seed, so it has no member to ask by itself. */
+class NodeSupervisorIT {
 
     private final BreakableNode faults = new BreakableNode();
     private final SpareLists lists = new SpareLists();
-    private boolean stopOrdered;
+    private Path file;
+    private EmergencyFile emergency;
+    private NodeSupervisor supervisor;
     private long nanos;
 
     @AutoClose("shutdown")
@@ -32,10 +41,19 @@ class NodeKeeperIT {
     private final GossipNode billing =
             offering("billing").seeds(node.advertisedAddress().toString()).start();
 
-    private final NodeKeeper keeper = new NodeKeeper(node, () -> stopOrdered, lists, () -> nanos);
-
     @BeforeEach
-    void meet() {
+    void meet(@TempDir Path folder) {
+        file = folder.resolve("emergency.json");
+        emergency = new EmergencyFile(file.toString(), lists);
+        supervisor = new NodeSupervisor(
+                new RunMode(RunMode.Connects.NOW, false),
+                () -> node,
+                GossipNode::connect,
+                Duration.ofSeconds(5),
+                emergency,
+                lists,
+                () -> new RemoteLists(null, lists, () -> nanos),
+                () -> nanos);
         soon().until(() -> node.catalog().services().contains("billing"));
     }
 
@@ -50,12 +68,12 @@ class NodeKeeperIT {
     void replacesABrokenNodeWhichFindsItsMembersAgain() {
         faults.runOutOfMemory();
 
-        keeper.check();
+        supervisor.check();
 
         assertThat(node.failure()).isEmpty();
         assertThat(lists.current().kept()).containsKey("billing");
         soon().until(() -> node.catalog().services().contains("billing"));
-        keeper.check();
+        supervisor.check();
         assertThat(lists.current().kept()).isEmpty();
     }
 
@@ -80,29 +98,27 @@ class NodeKeeperIT {
         faults.refuseSockets(true);
         faults.runOutOfMemory();
 
-        checkFor(NodeKeeper.KEEPS_LISTS_FOR.multipliedBy(2));
-        assertThat(keeper.trouble()).contains("on purpose", "no room for sockets");
-        assertThat(keeper.isReconnecting())
-                .as("so the gate for readiness stays closed")
-                .isTrue();
+        checkFor(NodeSupervisor.KEEPS_LISTS_FOR.multipliedBy(2));
+        assertThat(supervisor.trouble()).contains("on purpose", "no room for sockets");
+        assertThat(supervisor.state()).isEqualTo(ConnectionState.RESTARTING);
         assertThat(lists.current().kept()).containsKey("billing");
 
         faults.refuseSockets(false);
         checkFor(Duration.ofMinutes(1));
-        assertThat(keeper.trouble()).isNull();
+        assertThat(supervisor.trouble()).isNull();
         soon().until(() -> node.catalog().services().contains("billing"));
     }
 
     @Test
-    void aStoppedNodeOwnsNoKeyAndKeepsItsListsUntilAWhileAfterItHasJoinedAgain() {
-        stopOrdered = true;
+    void aStoppedNodeOwnsNoKeyAndKeepsItsListsUntilAWhileAfterItHasJoinedAgain() throws IOException {
+        orderStop(true);
         checkFor(Duration.ofHours(1));
         assertThat(node.isConnected()).isFalse();
-        assertThat(keeper.isReconnecting()).isFalse();
+        assertThat(supervisor.state()).isEqualTo(ConnectionState.STOPPED);
         assertThat(node.keyOwners("shop").ownerOf("7")).isEmpty();
         billing.shutdown();
 
-        stopOrdered = false;
+        orderStop(false);
         checkFor(Duration.ofHours(1));
         assertThat(node.isConnected()).isTrue();
         assertThat(node.keyOwners("shop").isMine("7")).isTrue();
@@ -111,42 +127,78 @@ class NodeKeeperIT {
         try (GossipNode other =
                 offering("other").seeds(node.advertisedAddress().toString()).start()) {
             soon().until(() -> node.serf().member(other.serf().self().name()).isPresent());
-            checkFor(NodeKeeper.KEEPS_LISTS_FOR.minusSeconds(1));
+            checkFor(NodeSupervisor.KEEPS_LISTS_FOR.minusSeconds(1));
             assertThat(lists.current().kept()).containsOnlyKeys("billing");
-            keeper.check();
+            supervisor.check();
             assertThat(lists.current().kept()).isEmpty();
         }
     }
 
     @Test
-    void neverBringsBackANodeThatHasLeft() {
+    void neverBringsBackANodeThatHasLeft() throws IOException {
         node.leave().join();
         faults.runOutOfMemory();
 
         checkFor(Duration.ofMinutes(1));
-        stopOrdered = true;
+        orderStop(true);
         checkFor(Duration.ofMinutes(1));
-        stopOrdered = false;
+        orderStop(false);
         checkFor(Duration.ofMinutes(1));
 
         assertThat(node.serf().state()).isEqualTo(SerfState.LEFT);
     }
 
     @Test
-    void neverConnectsANodeThatTheApplicationHasDisconnected() {
+    void neverConnectsANodeThatTheApplicationHasDisconnected() throws IOException {
         node.disconnect();
 
-        stopOrdered = true;
+        orderStop(true);
         checkFor(Duration.ofMinutes(1));
-        stopOrdered = false;
+        orderStop(false);
         checkFor(Duration.ofMinutes(1));
 
         assertThat(node.isConnected()).isFalse();
+        assertThat(supervisor.state()).isEqualTo(ConnectionState.OFFLINE);
+    }
+
+    @Test
+    void aStopEndsTheAttemptsToReplaceABrokenNode() throws IOException {
+        faults.refuseSockets(true);
+        faults.runOutOfMemory();
+        supervisor.check();
+        int attempts = faults.attempts();
+
+        orderStop(true);
+        checkFor(Duration.ofMinutes(5));
+
+        assertThat(supervisor.isStopped()).isTrue();
+        assertThat(supervisor.trouble()).as("so the health is UP").isNull();
+        assertThat(faults.attempts()).isEqualTo(attempts);
+    }
+
+    @Test
+    void aStoppedNodeConnectsOnceIfItsContextRestartsAfterTheEmergency() throws IOException {
+        orderStop(true);
+        supervisor.check();
+        supervisor.stop();
+        assertThat(supervisor.state()).isEqualTo(ConnectionState.WAITING);
+
+        Files.delete(file);
+        supervisor.start();
+        assertThat(supervisor.state()).isEqualTo(ConnectionState.RUNNING);
+        supervisor.stop();
+
+        assertThat(faults.attempts()).isEqualTo(2);
+    }
+
+    private void orderStop(boolean stop) throws IOException {
+        Files.writeString(file, stop ? "{ \"node\": \"stopped\" }" : "{}");
+        emergency.read();
     }
 
     private void checkFor(Duration time) {
         for (long second = 0; second < time.toSeconds(); second++) {
-            keeper.check();
+            supervisor.check();
             nanos += Duration.ofSeconds(1).toNanos();
         }
     }

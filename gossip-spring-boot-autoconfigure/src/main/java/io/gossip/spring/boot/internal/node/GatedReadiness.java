@@ -1,4 +1,4 @@
-package io.gossip.spring.boot.internal;
+package io.gossip.spring.boot.internal.node;
 
 import io.gossip.GossipNode;
 import io.gossip.internal.address.SeedLookup;
@@ -52,7 +52,7 @@ public final class GatedReadiness extends ReadinessStateHealthIndicator {
                 new ReadinessGate(
                         name,
                         seeds,
-                        new RealNode(beans.getBean(GossipNode.class), beans.getBean(NodeKeeper.class)),
+                        new RealNode(beans.getBean(GossipNode.class), beans.getBean(NodeSupervisor.class)),
                         beans.getBeanProvider(AddressLookup.class).getIfAvailable(SeedLookup::new),
                         task -> new DaemonThreadFactory("gossip-readiness")
                                 .newThread(task)
@@ -71,11 +71,12 @@ public final class GatedReadiness extends ReadinessStateHealthIndicator {
         }
     }
 
-    private record RealNode(GossipNode node, NodeKeeper keeper) implements ReadinessGate.Node {
+    private record RealNode(GossipNode node, NodeSupervisor supervisor) implements ReadinessGate.Node {
 
         @Override
         public boolean isConnected() {
-            return keeper.isReconnecting() || node.isConnected();
+            ConnectionState state = supervisor.state();
+            return state == ConnectionState.RUNNING || state == ConnectionState.RESTARTING;
         }
 
         @Override
