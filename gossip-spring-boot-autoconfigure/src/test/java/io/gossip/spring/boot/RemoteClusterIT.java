@@ -7,6 +7,8 @@ import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsServer;
 import io.gossip.Gossip;
 import io.gossip.GossipNode;
+import io.gossip.serf.Member;
+import io.gossip.serf.MemberStatus;
 import io.gossip.spring.boot.discovery.GossipDiscoveryClientAutoConfiguration;
 import io.gossip.spring.boot.discovery.GossipDiscoveryEventsAutoConfiguration;
 import io.gossip.spring.boot.internal.export.RemoteLists;
@@ -17,10 +19,13 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.logging.Level;
 import java.util.logging.Logger;
@@ -30,7 +35,10 @@ import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
@@ -54,6 +62,7 @@ class RemoteClusterIT {
 
     private final AtomicInteger requests = new AtomicInteger();
     private HttpsServer agent;
+    private Process copy;
     private String url;
     private ApplicationContextRunner laptop;
 
@@ -94,6 +103,9 @@ class RemoteClusterIT {
     @AfterEach
     void stop() {
         agent.stop(0);
+        if (copy != null) {
+            copy.destroyForcibly();
+        }
     }
 
     @Test
@@ -102,16 +114,129 @@ class RemoteClusterIT {
             soon().untilAsserted(() -> assertThat(ports(context)).containsExactly(80));
             assertThat(context.getBean(DiscoveryClient.class).getServices()).containsExactly("billing");
 
-            try (GossipNode copy = Gossip.builder()
+            try (GossipNode local = Gossip.builder()
                     .bind("127.0.0.1", 0)
                     .seeds(context.getBean(GossipNode.class).advertisedAddress().toString())
                     .tags(Map.of("service", "billing", "port", "81"))
                     .start()) {
-                assertThat(copy.isConnected()).isTrue();
+                assertThat(local.isConnected()).isTrue();
                 soon().untilAsserted(() -> assertThat(ports(context)).containsExactly(81));
             }
             soon().untilAsserted(() -> assertThat(ports(context)).containsExactly(80));
         });
+    }
+
+    @Test
+    @Tag("slow")
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "it pauses a process with a signal")
+    void aLocalProcessKeepsItsCallsAtABreakpointAndLosesThemAsSoonAsItIsKilled() {
+        laptop.run(context -> {
+            GossipNode node = context.getBean(GossipNode.class);
+            List<MemberStatus> statuses = new CopyOnWriteArrayList<>();
+            node.serf().onMembersChanged(() -> statuses.add(statusOfTheCopy(node)));
+            int port = FreePorts.first();
+            soon().untilAsserted(() -> assertThat(ports(context)).containsExactly(80));
+
+            startCopy(context, port);
+            pauseUntilItHasFailed(context);
+            signal("CONT");
+            keepsItsCallsUntil(context, () -> statusOfTheCopy(node) == MemberStatus.ALIVE);
+            soon().until(() -> node.serf().processWatch().isOpen("copy"));
+
+            statuses.clear();
+            kill(context);
+            assertThat(statuses)
+                    .as("it has not waited for the failure detector")
+                    .doesNotContain(MemberStatus.FAILED);
+
+            startCopy(context, port);
+            pauseUntilItHasFailed(context);
+            kill(context);
+        });
+    }
+
+    @Test
+    @Tag("slow")
+    void aMemberThatHasTakenThePortOfAnEndedProcessDoesNotPassForIt() {
+        laptop.run(context -> {
+            int port = FreePorts.first();
+            startCopy(context, port);
+            GossipNode node = context.getBean(GossipNode.class);
+            GossipNode other;
+            synchronized (context.getBean(RemoteLists.class)) { // as if the caller stood at a breakpoint itself
+                copy.destroyForcibly().onExit().join();
+                other = Gossip.builder()
+                        .bind("127.0.0.1", port)
+                        .seeds(node.advertisedAddress().toString())
+                        .start();
+            }
+            try (other) {
+                soon().untilAsserted(() -> assertThat(ports(context)).containsExactly(80));
+            }
+        });
+    }
+
+    /** A local copy of billing. The arguments are its gossip port and its seed. */
+    static final class Copy {
+
+        private Copy() {}
+
+        public static void main(String[] arguments) throws IOException {
+            GossipNode node = Gossip.builder()
+                    .name("copy")
+                    .bind("127.0.0.1", Integer.parseInt(arguments[0]))
+                    .seeds(arguments[1])
+                    .tags(Map.of("service", "Billing", "port", "81"))
+                    .start();
+            System.in.read();
+            node.close();
+        }
+    }
+
+    private void startCopy(ApplicationContext context, int port) throws IOException {
+        copy = new ProcessBuilder(
+                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                        "-XX:TieredStopAtLevel=1",
+                        "-cp",
+                        System.getProperty("java.class.path"),
+                        Copy.class.getName(),
+                        Integer.toString(port),
+                        context.getBean(GossipNode.class).advertisedAddress().toString())
+                .redirectErrorStream(true)
+                .redirectOutput(ProcessBuilder.Redirect.DISCARD)
+                .start();
+        soon().untilAsserted(() -> assertThat(ports(context)).containsExactly(81));
+        soon().until(() ->
+                context.getBean(GossipNode.class).serf().processWatch().isOpen("copy"));
+    }
+
+    private void pauseUntilItHasFailed(ApplicationContext context) throws IOException, InterruptedException {
+        signal("STOP");
+        keepsItsCallsUntil(context, () -> statusOfTheCopy(context.getBean(GossipNode.class)) == MemberStatus.FAILED);
+        int before = requests.get();
+        keepsItsCallsUntil(context, () -> requests.get() > before + 1);
+    }
+
+    private static void keepsItsCallsUntil(ApplicationContext context, Callable<Boolean> end) {
+        soon().pollInterval(Duration.ofMillis(1))
+                .failFast(() -> assertThat(ports(context)).containsExactly(81))
+                .until(end);
+    }
+
+    private void kill(ApplicationContext context) {
+        copy.destroyForcibly().onExit().join();
+        soon().untilAsserted(() -> assertThat(ports(context)).containsExactly(80));
+    }
+
+    private void signal(String name) throws IOException, InterruptedException {
+        assertThat(new ProcessBuilder("sh", "-c", "kill -" + name + " " + copy.pid())
+                        .start()
+                        .waitFor())
+                .isZero();
+    }
+
+    private static MemberStatus statusOfTheCopy(GossipNode node) {
+        return node.serf().member("copy").map(Member::status).orElse(MemberStatus.LEFT);
     }
 
     @Test

@@ -1,5 +1,6 @@
 package io.gossip.spring.boot.internal.export;
 
+import io.gossip.GossipNode;
 import io.gossip.discovery.ServiceInstance;
 import io.gossip.spring.boot.internal.Poller;
 import io.gossip.spring.boot.internal.SpareLists;
@@ -7,6 +8,8 @@ import io.gossip.spring.boot.internal.export.RemoteExport.Status;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
@@ -14,7 +17,12 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Keeps the lists of the cluster in {@code gossip.remote.urls} up to date, and tells the user if it cannot. */
+/**
+ * Keeps the lists of the cluster in {@code gossip.remote.urls} up to date, and tells the user if it cannot.
+ *
+ * <p>{@link LocalServices} replace that cluster's in these lists, although the catalog has them too. So no call slips
+ * through to the cluster at the moment when the catalog drops a process that stands at a breakpoint.
+ */
 public final class RemoteLists {
 
     /** Between two looks for work that is due. */
@@ -33,7 +41,9 @@ public final class RemoteLists {
     private final LongSupplier nanoTime;
     private volatile CompletableFuture<Boolean> firstAnswer = CompletableFuture.completedFuture(true);
     private volatile @Nullable String trouble;
-    private @Nullable Poller poller;
+    private volatile @Nullable Poller poller;
+    private @Nullable LocalServices local;
+    private Map<String, List<ServiceInstance>> localServices = Map.of();
     private long confirmedAt;
     private RemoteExport.Result applied = RemoteExport.Result.NONE;
     private Status logged = Status.PENDING;
@@ -57,6 +67,18 @@ public final class RemoteLists {
         return trouble;
     }
 
+    /** Lets the services of the node's neighbours on this machine keep their calls for as long as their processes exist. */
+    public synchronized void preferLocalServices(GossipNode node) {
+        if (export != null) {
+            local = new LocalServices(node);
+            node.serf().onMembersChanged(this::wakeUp);
+        }
+    }
+
+    private void wakeUp() {
+        Optional.ofNullable(poller).ifPresent(Poller::wakeUp);
+    }
+
     /** Begins to poll in the background. Idempotent. */
     public synchronized void start() {
         RemoteExport source = export;
@@ -73,13 +95,15 @@ public final class RemoteLists {
             poller.cancel();
             poller = null;
             export.close();
+            Optional.ofNullable(local).ifPresent(LocalServices::close);
+            publish(Map.of());
         }
     }
 
     private void tick(RemoteExport source) {
         CompletableFuture<Boolean> first = firstAnswer;
         synchronized (this) {
-            if (poller == null || poll(source, poller::wakeUp) == Status.PENDING) {
+            if (poller == null || poll(source) == Status.PENDING) {
                 return;
             }
         }
@@ -87,17 +111,29 @@ public final class RemoteLists {
     }
 
     @SuppressWarnings("ReferenceEquality") // the result is the same object until a request ends
-    synchronized Status poll(RemoteExport source, Runnable wakeUp) {
-        RemoteExport.Result result = source.poll(wakeUp);
+    synchronized Status poll(RemoteExport source) {
+        Map<String, List<ServiceInstance>> nearby = local == null ? Map.of() : local.poll();
+        if (!nearby.equals(localServices)) {
+            publish(nearby);
+        }
+        RemoteExport.Result result = source.poll(this::wakeUp);
         if (result != applied) {
             long now = nanoTime.getAsLong();
             services = result.applyTo(now - confirmedAt >= KEPT_FOR.toNanos() ? Map.of() : services);
             confirmedAt = result.status() == Status.WHOLE ? now : confirmedAt;
-            lists.remote(services);
+            publish(nearby);
             report(result);
             applied = result;
         }
         return result.status();
+    }
+
+    private void publish(Map<String, List<ServiceInstance>> nearby) {
+        Map<String, List<ServiceInstance>> all = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+        all.putAll(nearby);
+        services.forEach(all::putIfAbsent);
+        lists.remote(all);
+        localServices = nearby;
     }
 
     private void report(RemoteExport.Result result) {

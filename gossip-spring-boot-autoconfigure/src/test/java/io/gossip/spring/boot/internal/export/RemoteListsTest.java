@@ -205,7 +205,7 @@ class RemoteListsTest implements Exporters {
     /** Runs all requests that are due then. */
     private List<String> pollAfter(Duration pause) {
         nanos += pause.toNanos();
-        for (remote.poll(export, () -> {}); !jobs.isEmpty(); remote.poll(export, () -> {})) {
+        for (remote.poll(export); !jobs.isEmpty(); remote.poll(export)) {
             jobs.remove().run();
         }
         return lists.current().remote().getOrDefault("billing", List.of()).stream()
