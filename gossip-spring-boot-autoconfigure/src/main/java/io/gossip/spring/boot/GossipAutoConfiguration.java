@@ -11,9 +11,7 @@ import io.gossip.spring.boot.event.GossipEventPublisher;
 import io.gossip.spring.boot.event.GossipQueryHandler;
 import io.gossip.spring.boot.event.GossipSubscriptions;
 import io.gossip.spring.boot.event.internal.GossipEventPublisherFactory;
-import io.gossip.spring.boot.internal.EmergencyFile;
 import io.gossip.spring.boot.internal.MisspelledProperties;
-import io.gossip.spring.boot.internal.SpareLists;
 import io.gossip.spring.boot.internal.SpringTests;
 import io.gossip.spring.boot.internal.export.RemoteExport;
 import io.gossip.spring.boot.internal.export.RemoteLists;
@@ -21,12 +19,17 @@ import io.gossip.spring.boot.internal.migration.OldProperties;
 import io.gossip.spring.boot.internal.node.ConnectionState;
 import io.gossip.spring.boot.internal.node.GatedReadiness;
 import io.gossip.spring.boot.internal.node.NodeSupervisor;
+import io.gossip.spring.boot.internal.source.CatalogSource;
+import io.gossip.spring.boot.internal.source.EmergencyFile;
+import io.gossip.spring.boot.internal.source.InstanceSources;
+import io.gossip.spring.boot.internal.source.KeptLists;
 import io.gossip.transport.AddressLookup;
 import io.gossip.transport.TransportFactory;
 import io.gossip.wire.CodecFactory;
 import io.gossip.wire.Compressor;
 import io.micrometer.observation.ObservationRegistry;
 import java.net.InetAddress;
+import java.time.Duration;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
@@ -83,6 +86,9 @@ import org.springframework.core.metrics.StartupStep;
 @ImportRuntimeHints(GossipRuntimeHints.class)
 public final class GossipAutoConfiguration {
 
+    /** Look-ups wait for the first join until the node has run for this long. */
+    private static final Duration FIRST_JOIN_LIMIT = Duration.ofSeconds(5);
+
     /**
      * Accepts values with blanks or quotes around them, and metadata in environment variables. Static, or this bean
      * would be created after the properties are bound.
@@ -130,14 +136,14 @@ public final class GossipAutoConfiguration {
 
     @Bean
     @ConditionalOnMissingBean
-    SpareLists gossipSpareLists() {
-        return new SpareLists();
+    KeptLists gossipKeptLists() {
+        return new KeptLists();
     }
 
     @Bean
     @ConditionalOnMissingBean
-    EmergencyFile gossipEmergencyFile(GossipProperties properties, SpareLists lists) {
-        return new EmergencyFile(properties.enabled() ? properties.emergencyFile() : null, lists);
+    EmergencyFile gossipEmergencyFile(GossipProperties properties, KeptLists kept) {
+        return new EmergencyFile(properties.enabled() ? properties.emergencyFile() : null, kept);
     }
 
     // A child context must not disconnect the node of its parent when it closes.
@@ -147,7 +153,7 @@ public final class GossipAutoConfiguration {
             NodeSettings settings,
             ObjectProvider<GossipNode> node,
             EmergencyFile emergency,
-            SpareLists lists,
+            KeptLists kept,
             ObjectProvider<RemoteLists> remote) {
         return new NodeSupervisor(
                 settings.mode(),
@@ -155,7 +161,7 @@ public final class GossipAutoConfiguration {
                 settings::connect,
                 settings.properties().leaveTimeout(),
                 emergency,
-                lists,
+                kept,
                 remote::getObject,
                 System::nanoTime);
     }
@@ -272,18 +278,26 @@ public final class GossipAutoConfiguration {
     @Bean(destroyMethod = "stop")
     @ConditionalOnMissingBean
     RemoteLists gossipRemoteLists(
-            NodeSettings settings, NodeSupervisor supervisor, SpareLists lists, ObjectProvider<SslBundles> bundles) {
+            NodeSettings settings, NodeSupervisor supervisor, ObjectProvider<SslBundles> bundles) {
         RemoteExport export = !settings.mode().remoteCaller() || supervisor.state() == ConnectionState.OFFLINE
                 ? null
                 : RemoteCluster.connect(
                         settings.properties().remote(),
                         (name, client) -> client.follow(
                                 bundles.getIfAvailable(DefaultSslBundleRegistry::new), RemoteCluster.BUNDLE, name));
-        RemoteLists remote = new RemoteLists(export, lists, System::nanoTime);
+        RemoteLists remote = new RemoteLists(export, System::nanoTime);
         if (supervisor.connectsAtOnce()) {
             remote.start();
         }
         return remote;
+    }
+
+    @Bean
+    @ConditionalOnMissingBean
+    InstanceSources gossipInstanceSources(
+            EmergencyFile emergency, ServiceCatalog catalog, GossipNode node, KeptLists kept, RemoteLists remote) {
+        return new InstanceSources(
+                emergency, new CatalogSource(catalog, () -> node.firstJoin(FIRST_JOIN_LIMIT)), kept, remote);
     }
 
     /** Not conditional on {@code gossip.ready-members}, which an application that was processed ahead of time gets later. */

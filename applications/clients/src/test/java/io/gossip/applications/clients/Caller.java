@@ -5,7 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.gossip.GossipNode;
 import io.gossip.serf.Serf;
-import io.gossip.spring.boot.internal.EmergencyFile;
+import io.gossip.spring.boot.internal.source.EmergencyFile;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;

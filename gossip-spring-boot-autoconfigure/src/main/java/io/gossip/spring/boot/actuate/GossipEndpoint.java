@@ -28,6 +28,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.actuate.endpoint.Access;
 import org.springframework.boot.actuate.endpoint.OperationResponseBody;
@@ -43,6 +44,7 @@ public final class GossipEndpoint {
 
     private final Serf serf;
     private final AvoidedInstances avoided;
+    private final Supplier<Map<String, String>> sources;
 
     /**
      * Creates the endpoint.
@@ -54,6 +56,11 @@ public final class GossipEndpoint {
     }
 
     GossipEndpoint(Serf serf, AvoidedInstances avoided) {
+        this(serf, avoided, Map::of);
+    }
+
+    GossipEndpoint(Serf serf, AvoidedInstances avoided, Supplier<Map<String, String>> sources) {
+        this.sources = sources;
         this.serf = serf;
         this.avoided = avoided;
     }
@@ -73,7 +80,8 @@ public final class GossipEndpoint {
                         .map(member ->
                                 new ChangeDescriptor(member.cause().since(), member.name(), MemberLog.describe(member)))
                         .toList(),
-                avoided.all().stream().map(GossipEndpoint::describe).toList());
+                avoided.all().stream().map(GossipEndpoint::describe).toList(),
+                sources.get());
     }
 
     /**
@@ -212,14 +220,35 @@ public final class GossipEndpoint {
      * @param services the instances by the name of their service, without those that left
      * @param history the last 300 changes of members, the last one first
      * @param avoided the instances that the calls of this application avoid
+     * @param sources for each service, where this application gets its list: {@code emergency-file}, {@code catalog},
+     *     {@code kept-lists} or {@code remote-cluster}
      */
     public record ClusterDescriptor(
             NodeDescriptor self,
             List<MemberDescriptor> members,
             Map<String, List<InstanceDescriptor>> services,
             List<ChangeDescriptor> history,
-            List<AvoidedDescriptor> avoided)
+            List<AvoidedDescriptor> avoided,
+            Map<String, String> sources)
             implements OperationResponseBody {
+
+        /**
+         * A cluster without the sources of its lists.
+         *
+         * @param self the node
+         * @param members all members including the node itself, sorted by name
+         * @param services the instances by the name of their service
+         * @param history the last changes of members, the last one first
+         * @param avoided the instances that the calls of this application avoid
+         */
+        public ClusterDescriptor(
+                NodeDescriptor self,
+                List<MemberDescriptor> members,
+                Map<String, List<InstanceDescriptor>> services,
+                List<ChangeDescriptor> history,
+                List<AvoidedDescriptor> avoided) {
+            this(self, members, services, history, avoided, Map.of());
+        }
 
         /**
          * A cluster in which no instance is avoided.

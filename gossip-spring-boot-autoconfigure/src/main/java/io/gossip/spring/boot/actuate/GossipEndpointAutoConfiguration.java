@@ -8,11 +8,12 @@ import io.gossip.serf.Serf;
 import io.gossip.spring.boot.GossipAutoConfiguration;
 import io.gossip.spring.boot.GossipProperties;
 import io.gossip.spring.boot.internal.AvoidedInstances;
-import io.gossip.spring.boot.internal.EmergencyFile;
 import io.gossip.spring.boot.internal.MisspelledProperties;
 import io.gossip.spring.boot.internal.OverloadedZones;
 import io.gossip.spring.boot.internal.ServiceWeight;
 import io.gossip.spring.boot.internal.node.NodeSupervisor;
+import io.gossip.spring.boot.internal.source.EmergencyFile;
+import io.gossip.spring.boot.internal.source.InstanceSources;
 import io.gossip.spring.boot.registry.ServiceStatus;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -64,8 +65,8 @@ public final class GossipEndpointAutoConfiguration {
     @Bean
     @ConditionalOnAvailableEndpoint
     @ConditionalOnMissingBean
-    GossipEndpoint gossipEndpoint(Serf serf, ObjectProvider<AvoidedInstances> avoided) {
-        return new GossipEndpoint(serf, orNone(avoided));
+    GossipEndpoint gossipEndpoint(Serf serf, ObjectProvider<AvoidedInstances> avoided, InstanceSources sources) {
+        return new GossipEndpoint(serf, orNone(avoided), sources::describe);
     }
 
     /** Needs no exposed endpoint {@code gossip}. Its path can be changed by a property. */

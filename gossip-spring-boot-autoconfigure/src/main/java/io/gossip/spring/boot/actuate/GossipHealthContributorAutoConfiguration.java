@@ -2,9 +2,9 @@ package io.gossip.spring.boot.actuate;
 
 import io.gossip.GossipNode;
 import io.gossip.spring.boot.GossipAutoConfiguration;
-import io.gossip.spring.boot.internal.EmergencyFile;
 import io.gossip.spring.boot.internal.export.RemoteLists;
 import io.gossip.spring.boot.internal.node.NodeSupervisor;
+import io.gossip.spring.boot.internal.source.EmergencyFile;
 import java.util.Optional;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;

@@ -7,7 +7,7 @@ import io.gossip.serf.Serf;
 import io.gossip.spring.boot.GossipAutoConfiguration;
 import io.gossip.spring.boot.GossipBuilderCustomizer;
 import io.gossip.spring.boot.GossipProperties;
-import io.gossip.spring.boot.internal.EmergencyFile;
+import io.gossip.spring.boot.internal.source.EmergencyFile;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tags;

@@ -2,15 +2,21 @@ package io.gossip.spring.boot.config;
 
 import io.gossip.discovery.Catalog;
 import io.gossip.discovery.ServiceCatalog;
-import io.gossip.discovery.internal.ServiceNames;
 import io.gossip.spring.boot.EarlyLookup;
 import io.gossip.spring.boot.GossipProperties;
 import io.gossip.spring.boot.discovery.CatalogView;
 import io.gossip.spring.boot.discovery.GossipServiceInstance;
-import io.gossip.spring.boot.internal.EmergencyFile;
+import io.gossip.spring.boot.internal.source.EmergencyFile;
+import io.gossip.spring.boot.internal.source.InstanceSource;
+import io.gossip.spring.boot.internal.source.InstanceSource.Kind;
+import io.gossip.spring.boot.internal.source.InstanceSources;
+import io.gossip.spring.boot.internal.source.ServiceLists;
 import java.io.UncheckedIOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
@@ -30,8 +36,8 @@ import org.springframework.core.env.ConfigurableEnvironment;
  * Locates the config server in the cluster: through the seeds before the application has started, afterwards through
  * its own node. If the cluster has no config server, another registry is asked, if there is one.
  *
- * <p>The emergency file comes first, or no application could start during an emergency. If it stops the node, the seeds are
- * not asked. An application that calls a cluster from outside asks its export if this machine has no config server.
+ * <p>Before the start, the {@link InstanceSources} have the seeds in the catalog's place. If the emergency file stops the
+ * node, it is the only source.
  *
  * <p>A test that joins no cluster does not ask the seeds either; see {@link ServerOfATest}.
  *
@@ -133,52 +139,55 @@ final class ConfigServerLocator
     private static Servers beforeTheStart(String serviceId, Binder binder) {
         GossipProperties settings = GossipProperties.of(binder);
         EmergencyFile.Orders emergency = EmergencyFile.peek(settings.enabled() ? settings.emergencyFile() : null);
-        List<io.gossip.discovery.ServiceInstance> listed = emergency.services().getOrDefault(serviceId, List.of());
-        if (!listed.isEmpty() || emergency.stopsNode()) {
-            return new Servers(wrap(listed), "the emergency file stops the node, and does not list it");
+        AtomicReference<String> whyNone =
+                new AtomicReference<>("the emergency file stops the node, and does not list it");
+        List<InstanceSource> sources = new ArrayList<>();
+        sources.add(new EarlySource(Kind.EMERGENCY_FILE, whyNone::set, () -> ServiceLists.of(emergency.services())));
+        if (!emergency.stopsNode()) {
+            sources.add(new EarlySource(Kind.CATALOG, whyNone::set, () -> {
+                Catalog catalog = EarlyLookup.services(binder, serviceId);
+                whyNone.set("the cluster offers " + catalog.services());
+                return ServiceLists.of(catalog);
+            }));
+            if (settings.enabled() && !settings.remote().urls().isEmpty()) {
+                sources.add(new EarlySource(Kind.REMOTE_CLUSTER, whyNone::set, () -> {
+                    whyNone.set("the agents in gossip.remote.urls do not export it");
+                    return ServiceLists.of(EarlyLookup.remote(binder));
+                }));
+            }
         }
-        Servers near = asking(() -> Servers.of(EarlyLookup.services(binder, serviceId), serviceId));
-        if (!near.instances.isEmpty()
-                || !settings.enabled()
-                || settings.remote().urls().isEmpty()) {
-            return near;
-        }
-        return asking(() -> new Servers(
-                wrap(EarlyLookup.remote(binder).getOrDefault(serviceId, List.of())),
-                "the agents in gossip.remote.urls do not export it"));
-    }
-
-    private static Servers asking(Supplier<Servers> question) {
-        try {
-            return question.get();
-        } catch (UncheckedIOException e) {
-            return new Servers(List.of(), String.valueOf(e.getMessage()));
-        }
+        List<ServiceInstance> found = new InstanceSources(sources.toArray(InstanceSource[]::new))
+                .find(
+                        serviceId,
+                        (source, lists, service) -> lists.find(service).stream()
+                                .<ServiceInstance>map(GossipServiceInstance::new)
+                                .toList());
+        return new Servers(found, String.valueOf(whyNone.get()));
     }
 
     private static Servers ownNode(ApplicationContext started, String serviceId) {
-        CatalogView view = started.getBeanProvider(CatalogView.class).getIfAvailable();
-        if (view != null) {
-            List<ServiceInstance> instances = view.instances(serviceId);
-            return new Servers(instances, instances.isEmpty() ? "the cluster offers " + view.services() : "");
-        }
-        ServiceCatalog catalog = started.getBeanProvider(ServiceCatalog.class).getIfAvailable();
-        return Servers.of(catalog == null ? Catalog.EMPTY : catalog.current(), serviceId);
+        CatalogView view = started.getBeanProvider(CatalogView.class)
+                .getIfAvailable(() -> new CatalogView(started.getBeanProvider(ServiceCatalog.class)
+                        .getIfAvailable(() -> new ServiceCatalog(List::of))));
+        List<ServiceInstance> instances = view.instances(serviceId);
+        return new Servers(instances, instances.isEmpty() ? "the cluster offers " + view.services() : "");
     }
 
     /** The instances of a service, or why there are none. */
-    private record Servers(List<ServiceInstance> instances, String whyNone) {
+    private record Servers(List<ServiceInstance> instances, String whyNone) {}
 
-        static Servers of(Catalog catalog, String serviceId) {
-            return new Servers(
-                    wrap(catalog.instances(ServiceNames.asListed(serviceId, catalog.services()))),
-                    "the cluster offers " + catalog.services());
+    /** A source that sends its request when it is read, and lists nothing if that fails. */
+    private record EarlySource(Kind kind, Consumer<String> failed, Supplier<ServiceLists> request)
+            implements InstanceSource {
+
+        @Override
+        public ServiceLists current() {
+            try {
+                return request.get();
+            } catch (UncheckedIOException e) {
+                failed.accept(String.valueOf(e.getMessage()));
+                return ServiceLists.NONE;
+            }
         }
-    }
-
-    private static List<ServiceInstance> wrap(List<io.gossip.discovery.ServiceInstance> instances) {
-        return instances.stream()
-                .<ServiceInstance>map(GossipServiceInstance::new)
-                .toList();
     }
 }

@@ -9,7 +9,7 @@ import io.gossip.runtime.UserCode;
 import io.gossip.spring.boot.internal.LazyListeners;
 import io.gossip.spring.boot.internal.ReportsChangedEvent;
 import io.gossip.spring.boot.internal.SelfReport;
-import io.gossip.spring.boot.internal.SpareLists;
+import io.gossip.spring.boot.internal.source.InstanceSources;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -54,7 +54,7 @@ final class CatalogHeartbeat implements SmartLifecycle, DisposableBean {
     private static final long BEYOND_OTHER_COUNTERS = 1L << 62;
 
     private final ServiceCatalog catalog;
-    private final SpareLists spare;
+    private final Subscription otherSources;
     private final Function<Runnable, Subscription> membersChanged;
     private final ConfigurableApplicationContext context;
     private final ThreadPoolExecutor thread = DaemonThreadFactory.executor("gossip-heartbeat", 1, 1);
@@ -62,8 +62,8 @@ final class CatalogHeartbeat implements SmartLifecycle, DisposableBean {
     private final UserCode listeners = new UserCode(System::nanoTime);
     private final ApplicationListener<ApplicationEvent> afterOtherListeners = this::observe;
     private final AtomicBoolean repeats = new AtomicBoolean();
+    private final AtomicBoolean listsChanged = new AtomicBoolean();
     private Catalog announced = Catalog.EMPTY;
-    private SpareLists.Lists announcedSpare;
     private long changes;
     private volatile long offset;
 
@@ -76,32 +76,29 @@ final class CatalogHeartbeat implements SmartLifecycle, DisposableBean {
      * Creates the heartbeat without starting it.
      *
      * @param catalog the services
-     * @param spare the lists beside the catalog
+     * @param sources report the changes of the lists beside the catalog
      * @param membersChanged registers a callback for changes of the member list
      * @param context publishes the events
      */
     CatalogHeartbeat(
             ServiceCatalog catalog,
-            SpareLists spare,
+            InstanceSources sources,
             Function<Runnable, Subscription> membersChanged,
             ConfigurableApplicationContext context) {
         this.catalog = catalog;
-        this.spare = spare;
-        this.announcedSpare = spare.current();
         this.membersChanged = membersChanged;
         this.context = context;
         thread.setRejectedExecutionHandler(new DiscardPolicy()); // one queued run sees all changes until it starts
+        this.otherSources = sources.onListsChanged(() -> {
+            listsChanged.set(true);
+            thread.execute(this::beat);
+        });
     }
 
     @Override
     public void start() {
         LazyListeners.create(context, HeartbeatEvent.class, ReportsChangedEvent.class);
-        Subscription members = membersChanged.apply(() -> thread.execute(this::beat));
-        Subscription lists = spare.onChange(() -> thread.execute(this::beat));
-        subscription = () -> {
-            members.close();
-            lists.close();
-        };
+        subscription = membersChanged.apply(() -> thread.execute(this::beat));
         // Spring calls listeners of the same order in the order in which they were added.
         context.addApplicationListener(afterOtherListeners);
         // Announces the services that were found before the start.
@@ -120,15 +117,17 @@ final class CatalogHeartbeat implements SmartLifecycle, DisposableBean {
     /** Compares identity: the services may have changed and changed back, and a listener has read them in between. */
     @SuppressWarnings("ReferenceEquality")
     private void beat() {
+        if (!isRunning()) {
+            return;
+        }
         // First, because reading the catalog may be what fails.
-        if (isRunning() && spare.current() != announcedSpare) {
-            announcedSpare = spare.current();
+        if (listsChanged.getAndSet(false)) {
             publishHeartbeat();
         }
         boolean repeated = repeats.getAndSet(false);
         Catalog now = catalog.current();
         boolean nothingYet = changes == 0 && now.equals(Catalog.EMPTY);
-        if (isRunning() && !nothingYet && (repeated || now != announced)) {
+        if (!nothingYet && (repeated || now != announced)) {
             boolean onlyReports = !repeated && !overtaken && differOnlyInReports(announced, now);
             announced = now;
             if (onlyReports) {
@@ -208,6 +207,7 @@ final class CatalogHeartbeat implements SmartLifecycle, DisposableBean {
 
     @Override
     public void destroy() {
+        otherSources.close();
         thread.shutdownNow();
     }
 }

@@ -1,47 +1,39 @@
 package io.gossip.spring.boot.discovery;
 
-import io.gossip.discovery.Catalog;
 import io.gossip.discovery.ServiceCatalog;
 import io.gossip.internal.Internal;
 import io.gossip.runtime.LogLimiter;
 import io.gossip.runtime.Printable;
 import io.gossip.spring.boot.internal.NonBlockingThreads;
-import io.gossip.spring.boot.internal.SpareLists;
+import io.gossip.spring.boot.internal.source.CatalogSource;
+import io.gossip.spring.boot.internal.source.InstanceSource.Kind;
+import io.gossip.spring.boot.internal.source.InstanceSources;
+import io.gossip.spring.boot.internal.source.ServiceLists;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Set;
-import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.cloud.client.ServiceInstance;
 
 /**
- * The catalog as Spring Cloud's service instances, converted once for each change of a service and not for each lookup.
- * Lookups take no lock.
+ * The lists of the {@link InstanceSources} as Spring Cloud's service instances, converted once for each change of a
+ * service and not for each lookup. Lookups take no lock.
  *
  * <p>A lookup first uses the exact name of a service, then ignores case, because callers use the name as a host name,
  * and applications that come from Eureka often write it in capitals. A member may announce any text as its host.
  * Instances whose host cannot be part of a URL are left out, or the callers would get an exception.
  *
- * <p>The emergency file's lists precede the catalog, which is not even read for them. Lists that were kept when the node
- * stopped follow it, and then those of a remote cluster; see {@link SpareLists}.
- *
- * <p>A catalog and its lists stay the same objects until they change, so identity tells whether a conversion is current.
- * Two threads that find it outdated both convert; the results are equal.
- *
- * <p>The catalog and the spare lists are combined here, so that every client gets them in the same way, and the catalog
- * stays the node's own view.
+ * <p>Lists stay the same objects until they change, so identity tells whether a conversion is current. Two threads that
+ * find it outdated both convert; the results are equal.
  */
 @Internal
 public final class CatalogView {
@@ -57,30 +49,20 @@ public final class CatalogView {
         static final Converted NONE = new Converted(List.of(), new IdentityHashMap<>(), List.of());
     }
 
-    /** The services that have been looked up in one catalog, which takes ten times as long as reading this map. */
-    private record Found(Catalog catalog, Map<String, List<ServiceInstance>> instances) {}
+    /** The services that have been looked up in one state of a source, which takes ten times as long as reading this map. */
+    private record Found(ServiceLists lists, Map<String, List<ServiceInstance>> instances) {}
 
     private record Names(List<String> services, Map<String, List<String>> byLowerCase) {}
 
     /** The services that have a usable instance. */
-    private record Usable(Catalog catalog, List<String> services) {}
+    private record Usable(ServiceLists lists, List<String> services) {}
 
-    /** The spare lists, by names that ignore case. */
-    private record Spare(
-            SpareLists.Lists source,
-            Map<String, List<ServiceInstance>> replacing,
-            Map<String, List<ServiceInstance>> kept,
-            Map<String, List<ServiceInstance>> remote) {}
-
-    private final ServiceCatalog catalog;
-    private final SpareLists spareLists;
-    private final Supplier<CompletableFuture<?>> firstJoin;
+    private final InstanceSources sources;
     private final LogLimiter complaints = new LogLimiter(System::nanoTime, Duration.ofMinutes(10), 100);
-    private final Map<String, Converted> converted = new ConcurrentHashMap<>();
-    private volatile Found found = new Found(Catalog.EMPTY, new ConcurrentHashMap<>());
-    private volatile Names names = new Names(List.of(), Map.of());
-    private volatile Usable usable = new Usable(Catalog.EMPTY, List.of());
-    private volatile @Nullable Spare spare;
+    private final SourceCache[] caches =
+            Stream.of(Kind.values()).map(source -> new SourceCache()).toArray(SourceCache[]::new);
+    private final InstanceSources.ListReader<ServiceInstance> reader =
+            (source, lists, service) -> caches[source.ordinal()].find(lists, service);
 
     /**
      * Creates a view of a catalog.
@@ -88,24 +70,21 @@ public final class CatalogView {
      * @param catalog the services of the cluster
      */
     public CatalogView(ServiceCatalog catalog) {
-        this(catalog, new SpareLists(), () -> CompletableFuture.completedFuture(null));
+        this(new InstanceSources(new CatalogSource(catalog, () -> CompletableFuture.completedFuture(null))));
     }
 
-    /** @param firstJoin completes soon, when the catalog is no longer empty merely because the node has just started */
-    CatalogView(ServiceCatalog catalog, SpareLists spareLists, Supplier<CompletableFuture<?>> firstJoin) {
-        this.spareLists = spareLists;
-        this.catalog = catalog;
-        this.firstJoin = firstJoin;
+    CatalogView(InstanceSources sources) {
+        this.sources = sources;
     }
 
-    /** Whether the node's first join is under way, so that services may be missing. */
+    /** Whether the node's first join or the first request to a remote cluster is under way. */
     boolean isJoining() {
-        return !firstJoin.get().isDone();
+        return !sources.firstAnswer().isDone();
     }
 
-    /** Waits for the end of the node's first join, unless this thread must not block. */
+    /** Waits for the first answers of the sources, unless this thread must not block. */
     void awaitJoin() {
-        CompletableFuture<?> join = firstJoin.get();
+        CompletableFuture<?> join = sources.firstAnswer();
         if (join.isDone() || NonBlockingThreads.includeCurrent()) {
             return;
         }
@@ -125,137 +104,97 @@ public final class CatalogView {
      * @return unmodifiable; the same object until the service changes
      */
     public List<ServiceInstance> instances(String service) {
-        List<ServiceInstance> replacing = replacing(service);
-        if (replacing != null) {
-            return replacing;
-        }
-        List<ServiceInstance> offered = offered(service);
-        if (!offered.isEmpty()) {
-            return offered;
-        }
-        Spare more = spare();
-        List<ServiceInstance> remote = more.remote.get(service);
-        // Until the node has joined, a copy of the service on this machine may still turn up.
-        return more.kept.getOrDefault(service, remote == null || isJoining() ? offered : remote);
+        return sources.find(service, reader);
     }
 
-    /** The instances of a service in the emergency file; null if it has none. */
-    @Nullable
-    List<ServiceInstance> replacing(String service) {
-        return spare().replacing.get(service);
-    }
-
-    @SuppressWarnings("ReferenceEquality") // see the class comment
-    private Spare spare() {
-        SpareLists.Lists now = spareLists.current();
-        Spare known = spare;
-        if (known == null || known.source != now) {
-            known = new Spare(now, convert(now.replacing()), convert(now.kept()), convert(now.remote()));
-            spare = known;
-        }
-        return known;
-    }
-
-    private Map<String, List<ServiceInstance>> convert(Map<String, List<io.gossip.discovery.ServiceInstance>> lists) {
-        Map<String, List<ServiceInstance>> all = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
-        lists.forEach((service, source) -> all.put(service, convert(source, Converted.NONE).instances));
-        all.values().removeIf(List::isEmpty);
-        return all.isEmpty() ? Map.of() : all;
-    }
-
-    @SuppressWarnings("ReferenceEquality") // see the class comment
-    private List<ServiceInstance> offered(String service) {
-        Catalog now = catalog.current();
-        Found known = found;
-        if (known.catalog != now) {
-            known = new Found(now, new ConcurrentHashMap<>());
-            found = known;
-        }
-        List<ServiceInstance> instances = known.instances.get(service);
-        if (instances == null) {
-            instances = instances(now, service);
-            if (instances.isEmpty()) {
-                return inAnotherCase(now, service);
-            }
-            known.instances.put(service, instances);
-        }
-        return instances;
-    }
-
-    private List<ServiceInstance> inAnotherCase(Catalog now, String service) {
-        List<String> spellings = names(now).byLowerCase.getOrDefault(service.toLowerCase(Locale.ROOT), List.of());
-        List<ServiceInstance> instances = List.of();
-        for (int i = 0; instances.isEmpty() && i < spellings.size(); i++) {
-            instances = instances(now, spellings.get(i));
-        }
-        return instances;
+    /** The instances of a service that replace those of all other registries; empty if there are none. */
+    List<ServiceInstance> override(String service) {
+        return sources.findOverride(service, reader);
     }
 
     /**
      * The current names of all services.
      *
-     * @return unmodifiable and sorted; the same object until a service changes, unless there are spare lists
+     * @return unmodifiable and sorted; the same object until a service changes, while the catalog is the only source
      */
     public List<String> services() {
-        Spare more = spare();
-        if (more.replacing.isEmpty() && more.kept.isEmpty() && more.remote.isEmpty()) {
-            return offeredServices();
-        }
-        Set<String> all = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
-        try {
-            all.addAll(offeredServices());
-        } catch (RuntimeException e) {
-            if (more.replacing.isEmpty()) {
-                throw e;
+        return sources.services((source, lists) -> caches[source.ordinal()].services(lists));
+    }
+
+    /** The converted lists of one source. */
+    @SuppressWarnings("ReferenceEquality") // see the class comment
+    private final class SourceCache {
+
+        private final Map<String, Converted> converted = new ConcurrentHashMap<>();
+        private volatile Found found = new Found(ServiceLists.NONE, new ConcurrentHashMap<>());
+        private volatile Names names = new Names(List.of(), Map.of());
+        private volatile Usable usable = new Usable(ServiceLists.NONE, List.of());
+
+        List<ServiceInstance> find(ServiceLists now, String service) {
+            Found known = found;
+            if (known.lists != now) {
+                known = new Found(now, new ConcurrentHashMap<>());
+                found = known;
             }
-            log.debug("The catalog fails, which may be why there is an emergency file", e);
+            List<ServiceInstance> instances = known.instances.get(service);
+            if (instances == null) {
+                instances = instances(now, service);
+                if (instances.isEmpty()) {
+                    return inAnotherCase(now, service);
+                }
+                known.instances.put(service, instances);
+            }
+            return instances;
         }
-        all.addAll(more.replacing.keySet());
-        all.addAll(more.kept.keySet());
-        all.addAll(more.remote.keySet());
-        return all.stream().sorted().toList();
-    }
 
-    @SuppressWarnings("ReferenceEquality") // see the class comment
-    private List<String> offeredServices() {
-        Catalog now = catalog.current();
-        Usable known = usable;
-        if (known.catalog != now) {
-            List<String> services = now.services().stream()
-                    .filter(service -> !instances(now, service).isEmpty())
-                    .toList();
-            known = new Usable(now, services.equals(known.services) ? known.services : services);
-            usable = known;
+        private List<ServiceInstance> inAnotherCase(ServiceLists now, String service) {
+            List<String> spellings = names(now).byLowerCase.getOrDefault(service.toLowerCase(Locale.ROOT), List.of());
+            List<ServiceInstance> instances = List.of();
+            for (int i = 0; instances.isEmpty() && i < spellings.size(); i++) {
+                instances = instances(now, spellings.get(i));
+            }
+            return instances;
         }
-        return known.services;
-    }
 
-    @SuppressWarnings("ReferenceEquality") // see the class comment
-    private Names names(Catalog now) {
-        Names known = names;
-        if (known.services != now.services()) {
-            known = new Names(
-                    now.services(),
-                    now.services().stream().collect(Collectors.groupingBy(name -> name.toLowerCase(Locale.ROOT))));
-            names = known;
-            converted.keySet().removeIf(service -> now.instances(service).isEmpty());
+        List<String> services(ServiceLists now) {
+            Usable known = usable;
+            if (known.lists != now) {
+                List<String> services = now.services().stream()
+                        .filter(service -> !instances(now, service).isEmpty())
+                        .toList();
+                known = new Usable(now, services.equals(known.services) ? known.services : services);
+                usable = known;
+            }
+            return known.services;
         }
-        return known;
-    }
 
-    @SuppressWarnings("ReferenceEquality") // see the class comment
-    private List<ServiceInstance> instances(Catalog now, String service) {
-        List<io.gossip.discovery.ServiceInstance> source = now.instances(service);
-        if (source.isEmpty()) {
-            return List.of();
+        private Names names(ServiceLists now) {
+            Names known = names;
+            if (known.services != now.services()) {
+                known = new Names(
+                        now.services(),
+                        now.services().stream().collect(Collectors.groupingBy(name -> name.toLowerCase(Locale.ROOT))));
+                names = known;
+                converted
+                        .keySet()
+                        .removeIf(service -> now.byName().apply(service).isEmpty());
+            }
+            return known;
         }
-        Converted known = converted.getOrDefault(service, Converted.NONE);
-        if (known.source != source) {
-            names(now);
-            known = convert(source, known);
-            converted.put(service, known);
+
+        private List<ServiceInstance> instances(ServiceLists now, String service) {
+            List<io.gossip.discovery.ServiceInstance> source = now.byName().apply(service);
+            if (source.isEmpty()) {
+                return List.of();
+            }
+            Converted known = converted.getOrDefault(service, Converted.NONE);
+            if (known.source != source) {
+                names(now);
+                known = convert(source, known);
+                converted.put(service, known);
+            }
+            return known.instances;
         }
-        return known.instances;
     }
 
     /** Keeps the objects of instances that have not changed. */

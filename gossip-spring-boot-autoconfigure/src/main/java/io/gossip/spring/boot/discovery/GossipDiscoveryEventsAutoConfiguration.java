@@ -4,11 +4,8 @@ import io.gossip.GossipNode;
 import io.gossip.discovery.ServiceCatalog;
 import io.gossip.serf.Serf;
 import io.gossip.spring.boot.GossipAutoConfiguration;
-import io.gossip.spring.boot.internal.SpareLists;
-import io.gossip.spring.boot.internal.export.RemoteLists;
 import io.gossip.spring.boot.internal.migration.MigrationProperties;
-import java.time.Duration;
-import java.util.concurrent.CompletableFuture;
+import io.gossip.spring.boot.internal.source.InstanceSources;
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.SmartInitializingSingleton;
@@ -37,16 +34,10 @@ import org.springframework.core.env.Environment;
 @Import(MissingLoadBalancer.class)
 public final class GossipDiscoveryEventsAutoConfiguration {
 
-    /** Look-ups wait for the first join until the node has run for this long. */
-    private static final Duration FIRST_JOIN_LIMIT = Duration.ofSeconds(5);
-
     @Bean
     @ConditionalOnMissingBean
-    CatalogView gossipCatalogView(ServiceCatalog catalog, SpareLists lists, GossipNode node, RemoteLists remote) {
-        return new CatalogView(catalog, lists, () -> {
-            CompletableFuture<?> join = node.firstJoin(FIRST_JOIN_LIMIT);
-            return remote.firstAnswer().isDone() ? join : CompletableFuture.allOf(join, remote.firstAnswer());
-        });
+    CatalogView gossipCatalogView(InstanceSources sources) {
+        return new CatalogView(sources);
     }
 
     @Bean
@@ -62,8 +53,8 @@ public final class GossipDiscoveryEventsAutoConfiguration {
 
     @Bean
     CatalogHeartbeat gossipCatalogHeartbeat(
-            ServiceCatalog catalog, SpareLists lists, Serf serf, ConfigurableApplicationContext context) {
-        return new CatalogHeartbeat(catalog, lists, serf::onMembersChanged, context);
+            ServiceCatalog catalog, InstanceSources sources, Serf serf, ConfigurableApplicationContext context) {
+        return new CatalogHeartbeat(catalog, sources, serf::onMembersChanged, context);
     }
 
     @Bean

@@ -145,8 +145,8 @@ public final class Registries {
     }
 
     private @Nullable List<ServiceInstance> find(String service, boolean mayWait) {
-        List<ServiceInstance> replacing = members.replacing(service);
-        if (replacing != null) {
+        List<ServiceInstance> replacing = members.override(service);
+        if (!replacing.isEmpty()) {
             return replacing;
         }
         List<ServiceInstance> own = members.instances(service);

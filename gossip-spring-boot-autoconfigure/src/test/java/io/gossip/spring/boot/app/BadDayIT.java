@@ -71,6 +71,7 @@ class BadDayIT {
         faults.runOutOfMemory();
         soon().untilAsserted(() -> assertThat(get("/health/gossip")).contains("DOWN", "cannot start again", "no room"));
         assertThat(billingPorts()).containsExactly(80);
+        assertThat(get("/gossip")).contains("\"billing\":\"kept-lists\"");
         status("OUT_OF_SERVICE");
         faults.refuseSockets(false);
 
@@ -100,6 +101,7 @@ class BadDayIT {
         assertThat(shop.getBean(GossipNode.class).keyOwners("shop").ownerOf("7"))
                 .isEmpty();
         assertThat(get("/health/gossip")).contains("UP", "emergencyFile", "lists billing (1), and it stops the node");
+        assertThat(get("/gossip")).contains("\"billing\":\"emergency-file\"");
         assertThat(get("/gossippage/state")).contains("lists billing (1)");
         assertThat(gauge()).isOne();
         assertThat(post(Map.of("operation", "reachability"))).contains(NodeSupervisor.STOPPED_MESSAGE);

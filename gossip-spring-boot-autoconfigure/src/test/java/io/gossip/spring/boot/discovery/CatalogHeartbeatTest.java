@@ -10,7 +10,8 @@ import io.gossip.serf.MemberStatus;
 import io.gossip.spring.boot.Members;
 import io.gossip.spring.boot.internal.ReportsChangedEvent;
 import io.gossip.spring.boot.internal.SelfReport;
-import io.gossip.spring.boot.internal.SpareLists;
+import io.gossip.spring.boot.internal.source.InstanceSources;
+import io.gossip.spring.boot.internal.source.KeptLists;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -39,10 +40,10 @@ class CatalogHeartbeatTest {
     private volatile List<Member> members = List.of();
     private final ServiceCatalog catalog = new ServiceCatalog(this::look);
     private final GenericApplicationContext context = new GenericApplicationContext();
-    private final SpareLists spare = new SpareLists();
+    private final KeptLists kept = new KeptLists();
     private final CatalogHeartbeat heartbeat = new CatalogHeartbeat(
             catalog,
-            spare,
+            new InstanceSources(kept),
             subscriber -> {
                 subscribers.add(subscriber);
                 return () -> subscribers.remove(subscriber);
@@ -108,12 +109,12 @@ class CatalogHeartbeatTest {
     }
 
     @Test
-    void publishesAnEventWhenSpareListsComeAndGo() {
+    void publishesAnEventWhenKeptListsComeAndGo() {
         heartbeat.start();
 
-        spare.keep(Catalog.of(List.of(billing)));
+        kept.keep(Catalog.of(List.of(billing)));
         await().untilAsserted(() -> assertThat(beats).containsExactly(1L));
-        spare.releaseAll();
+        kept.releaseAll();
         await().untilAsserted(() -> assertThat(beats).containsExactly(1L, 2L));
     }
 

@@ -7,7 +7,8 @@ import static org.awaitility.Awaitility.await;
 import io.gossip.discovery.ServiceCatalog;
 import io.gossip.serf.Member;
 import io.gossip.spring.boot.Members;
-import io.gossip.spring.boot.internal.SpareLists;
+import io.gossip.spring.boot.internal.source.CatalogSource;
+import io.gossip.spring.boot.internal.source.InstanceSources;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import java.net.URI;
 import java.time.Duration;
@@ -31,7 +32,8 @@ class FirstLookupTest {
 
     private final CompletableFuture<Void> join = new CompletableFuture<>();
     private volatile List<Member> members = List.of();
-    private final CatalogView view = new CatalogView(new ServiceCatalog(() -> members), new SpareLists(), () -> join);
+    private final CatalogView view =
+            new CatalogView(new InstanceSources(new CatalogSource(new ServiceCatalog(() -> members), () -> join)));
 
     private final DiscoveryClient union = new UnionDiscoveryClient(
             view, () -> members, new ArrayList<>(), true, any -> false, ServiceIdSpelling.AS_OFFERED);

@@ -10,8 +10,12 @@ import io.gossip.discovery.ServiceCatalog;
 import io.gossip.serf.Member;
 import io.gossip.serf.MemberStatus;
 import io.gossip.spring.boot.Members;
-import io.gossip.spring.boot.internal.EmergencyFile;
-import io.gossip.spring.boot.internal.SpareLists;
+import io.gossip.spring.boot.internal.source.CatalogSource;
+import io.gossip.spring.boot.internal.source.EmergencyFile;
+import io.gossip.spring.boot.internal.source.InstanceSource;
+import io.gossip.spring.boot.internal.source.InstanceSources;
+import io.gossip.spring.boot.internal.source.KeptLists;
+import io.gossip.spring.boot.internal.source.ListedSource;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -38,7 +42,8 @@ class RegistriesTest {
 
     private List<Member> members =
             List.of(Members.alive("a", Map.of("service", "billing", "port", "80", "zone", "new")));
-    private final SpareLists spare = new SpareLists();
+    private final KeptLists kept = new KeptLists();
+    private EmergencyFile emergency = new EmergencyFile(null, kept);
     private long now;
     private boolean failsOver;
 
@@ -61,11 +66,11 @@ class RegistriesTest {
 
     @Test
     void theEmergencyFileReplacesAllRegistriesAndNeedsNoCatalog(@TempDir Path folder) throws IOException {
-        Registries registries = with(new Fake(0, "10.0.0.2:80"), new Fake(-1, "10.0.0.3:80"));
         Path file = Files.writeString(folder.resolve("file"), """
                 { "services": { "Billing": [ { "host": "b", "port": 81 } ], "shop": [ { "host": "s", "port": 1 } ] } }""");
 
-        new EmergencyFile(file.toString(), spare).read();
+        emergency = new EmergencyFile(file.toString(), kept);
+        Registries registries = with(new Fake(0, "10.0.0.2:80"), new Fake(-1, "10.0.0.3:80"));
 
         assertThat(registries.services()).containsExactly("billing", "shop", "legacy");
         members = Collections.singletonList(null);
@@ -76,9 +81,14 @@ class RegistriesTest {
     @Test
     void aRemoteListServesWhatNoMemberOffersOnceTheNodeHasJoined() {
         CompletableFuture<Void> join = new CompletableFuture<>();
-        CatalogView view = new CatalogView(new ServiceCatalog(() -> members), spare, () -> join);
         var far = List.of(new io.gossip.discovery.ServiceInstance("far", "any", "far", 80, false, Map.of(), ""));
-        spare.remote(Map.of("billing", far, "shop", far));
+        ListedSource remote = new ListedSource(InstanceSource.Kind.REMOTE_CLUSTER) {
+            {
+                set(Map.of("billing", far, "shop", far));
+            }
+        };
+        CatalogView view = new CatalogView(
+                new InstanceSources(new CatalogSource(new ServiceCatalog(() -> members), () -> join), remote));
         assertThat(view.instances("shop"))
                 .as("a copy on this machine may turn up")
                 .isEmpty();
@@ -94,7 +104,7 @@ class RegistriesTest {
     @Test
     void aKeptListServesUntilTheClusterHasAnInstance() {
         Registries registries = with();
-        spare.keep(Catalog.of(members));
+        kept.keep(Catalog.of(members));
 
         members = List.of();
         assertThat(uris(registries)).containsExactly(OURS);
@@ -222,8 +232,11 @@ class RegistriesTest {
 
     private Registries with(Executor executor, Fake... others) {
         return new Registries(
-                new CatalogView(
-                        new ServiceCatalog(() -> members), spare, () -> CompletableFuture.completedFuture(null)),
+                new CatalogView(new InstanceSources(
+                        emergency,
+                        kept,
+                        new CatalogSource(
+                                new ServiceCatalog(() -> members), () -> CompletableFuture.completedFuture(null)))),
                 () -> members,
                 Arrays.stream(others)
                         .map(other -> new OtherRegistry(other, other::getOrder, false, true, executor, () -> now))

@@ -10,10 +10,10 @@ import static io.gossip.spring.boot.internal.node.ConnectionState.WAITING;
 import io.gossip.GossipNode;
 import io.gossip.serf.MemberStatus;
 import io.gossip.serf.SerfState;
-import io.gossip.spring.boot.internal.EmergencyFile;
 import io.gossip.spring.boot.internal.Poller;
-import io.gossip.spring.boot.internal.SpareLists;
 import io.gossip.spring.boot.internal.export.RemoteLists;
+import io.gossip.spring.boot.internal.source.EmergencyFile;
+import io.gossip.spring.boot.internal.source.KeptLists;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -60,7 +60,7 @@ public final class NodeSupervisor implements SmartLifecycle, DisposableBean {
     private final Consumer<GossipNode> connector;
     private final Duration leaveTimeout;
     private final EmergencyFile emergency;
-    private final SpareLists lists;
+    private final KeptLists kept;
     private final SingletonSupplier<RemoteLists> remote;
     private final LongSupplier nanoTime;
 
@@ -87,14 +87,14 @@ public final class NodeSupervisor implements SmartLifecycle, DisposableBean {
             Consumer<GossipNode> connector,
             Duration leaveTimeout,
             EmergencyFile emergency,
-            SpareLists lists,
+            KeptLists kept,
             Supplier<RemoteLists> remote,
             LongSupplier nanoTime) {
         this.bean = SingletonSupplier.of(node);
         this.connector = connector;
         this.leaveTimeout = leaveTimeout;
         this.emergency = emergency;
-        this.lists = lists;
+        this.kept = kept;
         this.remote = SingletonSupplier.of(remote);
         this.nanoTime = nanoTime;
         this.lastAttempt = nanoTime.getAsLong();
@@ -149,7 +149,7 @@ public final class NodeSupervisor implements SmartLifecycle, DisposableBean {
             state = RUNNING;
         }
         remote.obtain().start();
-        Poller checks = new Poller("gossip-keeper", CHECK_INTERVAL, this::check);
+        Poller checks = new Poller("gossip-supervisor", CHECK_INTERVAL, this::check);
         pollers = emergency.isConfigured()
                 ? List.of(checks, new Poller("gossip-emergency-file", CHECK_INTERVAL, emergency::read))
                 : List.of(checks);
@@ -179,7 +179,7 @@ public final class NodeSupervisor implements SmartLifecycle, DisposableBean {
             failure = node.failure().orElseThrow().toString();
             log.warn("The node is broken: {}. The node is being replaced", failure);
             disconnect(node, RESTARTING);
-        } else if (!lists.current().kept().isEmpty()) {
+        } else if (!kept.lists().isEmpty()) {
             releaseLists(node);
         }
         if (state == RESTARTING && due) {
@@ -204,7 +204,7 @@ public final class NodeSupervisor implements SmartLifecycle, DisposableBean {
     private void disconnect(GossipNode node, ConnectionState next) {
         state = next;
         try {
-            lists.keep(node.catalog().current());
+            kept.keep(node.catalog().current());
         } finally { // the catalog may be what is broken
             node.disconnect();
         }
@@ -236,9 +236,9 @@ public final class NodeSupervisor implements SmartLifecycle, DisposableBean {
             lastAlone = nanoTime.getAsLong();
         }
         if (nanoTime.getAsLong() - lastAlone >= KEEPS_LISTS_FOR.toNanos()) {
-            lists.releaseAll();
+            kept.releaseAll();
         } else {
-            lists.release(node.catalog().current());
+            kept.release(node.catalog().current());
         }
     }
 

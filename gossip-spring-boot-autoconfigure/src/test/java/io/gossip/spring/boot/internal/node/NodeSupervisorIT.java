@@ -8,9 +8,9 @@ import io.gossip.GossipBuilder;
 import io.gossip.GossipNode;
 import io.gossip.serf.SerfState;
 import io.gossip.spring.boot.BreakableNode;
-import io.gossip.spring.boot.internal.EmergencyFile;
-import io.gossip.spring.boot.internal.SpareLists;
 import io.gossip.spring.boot.internal.export.RemoteLists;
+import io.gossip.spring.boot.internal.source.EmergencyFile;
+import io.gossip.spring.boot.internal.source.KeptLists;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -28,7 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 class NodeSupervisorIT {
 
     private final BreakableNode faults = new BreakableNode();
-    private final SpareLists lists = new SpareLists();
+    private final KeptLists kept = new KeptLists();
     private Path file;
     private EmergencyFile emergency;
     private NodeSupervisor supervisor;
@@ -44,15 +44,15 @@ class NodeSupervisorIT {
     @BeforeEach
     void meet(@TempDir Path folder) {
         file = folder.resolve("emergency.json");
-        emergency = new EmergencyFile(file.toString(), lists);
+        emergency = new EmergencyFile(file.toString(), kept);
         supervisor = new NodeSupervisor(
                 new RunMode(RunMode.Connects.NOW, false),
                 () -> node,
                 GossipNode::connect,
                 Duration.ofSeconds(5),
                 emergency,
-                lists,
-                () -> new RemoteLists(null, lists, () -> nanos),
+                kept,
+                () -> new RemoteLists(null, () -> nanos),
                 () -> nanos);
         soon().until(() -> node.catalog().services().contains("billing"));
     }
@@ -71,10 +71,10 @@ class NodeSupervisorIT {
         supervisor.check();
 
         assertThat(node.failure()).isEmpty();
-        assertThat(lists.current().kept()).containsKey("billing");
+        assertThat(kept.lists()).containsKey("billing");
         soon().until(() -> node.catalog().services().contains("billing"));
         supervisor.check();
-        assertThat(lists.current().kept()).isEmpty();
+        assertThat(kept.lists()).isEmpty();
     }
 
     @Test
@@ -101,7 +101,7 @@ class NodeSupervisorIT {
         checkFor(NodeSupervisor.KEEPS_LISTS_FOR.multipliedBy(2));
         assertThat(supervisor.trouble()).contains("on purpose", "no room for sockets");
         assertThat(supervisor.state()).isEqualTo(ConnectionState.RESTARTING);
-        assertThat(lists.current().kept()).containsKey("billing");
+        assertThat(kept.lists()).containsKey("billing");
 
         faults.refuseSockets(false);
         checkFor(Duration.ofMinutes(1));
@@ -122,15 +122,15 @@ class NodeSupervisorIT {
         checkFor(Duration.ofHours(1));
         assertThat(node.isConnected()).isTrue();
         assertThat(node.keyOwners("shop").isMine("7")).isTrue();
-        assertThat(lists.current().kept()).containsOnlyKeys("billing");
+        assertThat(kept.lists()).containsOnlyKeys("billing");
 
         try (GossipNode other =
                 offering("other").seeds(node.advertisedAddress().toString()).start()) {
             soon().until(() -> node.serf().member(other.serf().self().name()).isPresent());
             checkFor(NodeSupervisor.KEEPS_LISTS_FOR.minusSeconds(1));
-            assertThat(lists.current().kept()).containsOnlyKeys("billing");
+            assertThat(kept.lists()).containsOnlyKeys("billing");
             supervisor.check();
-            assertThat(lists.current().kept()).isEmpty();
+            assertThat(kept.lists()).isEmpty();
         }
     }
 

@@ -1,8 +1,9 @@
-package io.gossip.spring.boot.internal;
+package io.gossip.spring.boot.internal.source;
 
 import io.gossip.discovery.ServiceInstance;
 import io.gossip.internal.ReportTags;
 import io.gossip.runtime.Printable;
+import io.gossip.spring.boot.internal.ListedServices;
 import java.io.FileInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -28,7 +29,7 @@ import org.slf4j.LoggerFactory;
  * <p>A service with an empty list still comes from the registries. Callers still repeat refused calls and avoid sick
  * instances. Only {@code DiscoveryClient} and the clients on top of it use the lists.
  */
-public final class EmergencyFile {
+public final class EmergencyFile extends ListedSource {
 
     private static final Logger log = LoggerFactory.getLogger(EmergencyFile.class);
 
@@ -46,15 +47,16 @@ public final class EmergencyFile {
     }
 
     private final @Nullable Path path;
-    private final SpareLists lists;
+    private final KeptLists kept;
     private byte @Nullable [] followed;
     private volatile Orders orders = Orders.NONE;
     private volatile @Nullable String status;
 
     /** @param name null if the application has no such file */
-    public EmergencyFile(@Nullable String name, SpareLists lists) {
+    public EmergencyFile(@Nullable String name, KeptLists kept) {
+        super(Kind.EMERGENCY_FILE);
         this.path = name == null ? null : Path.of(name).toAbsolutePath();
-        this.lists = lists;
+        this.kept = kept;
         if (path != null) {
             log.info("The emergency file is {}", path);
             read();
@@ -90,9 +92,13 @@ public final class EmergencyFile {
         try {
             byte[] content = path == null ? null : content(path);
             if (!Arrays.equals(content, followed)) {
-                orders = content == null ? Orders.NONE : parse(content);
+                Orders next = content == null ? Orders.NONE : parse(content);
+                if (next.stopsNode) {
+                    kept.overwrite(next.services);
+                }
+                set(next.services);
+                orders = next; // last, so that the lists are in use before the node stops
                 followed = content;
-                lists.replace(orders.services, orders.stopsNode);
             }
             now = content == null ? null : path + " is in use: " + describe(orders);
         } catch (IOException e) {

@@ -1,4 +1,4 @@
-package io.gossip.spring.boot.internal;
+package io.gossip.spring.boot.internal.source;
 
 import static java.nio.charset.StandardCharsets.UTF_16;
 import static java.nio.charset.StandardCharsets.UTF_8;
@@ -27,14 +27,14 @@ class EmergencyFileTest {
     private static final ServiceInstance BILLING =
             new ServiceInstance("10.0.0.7:8080", "billing", "10.0.0.7", 8080, false, Map.of(), "");
 
-    private final SpareLists lists = new SpareLists();
+    private final KeptLists kept = new KeptLists();
     private Path path;
     private EmergencyFile file;
 
     @BeforeEach
     void configure(@TempDir Path folder) {
         path = folder.resolve("emergency.json");
-        file = new EmergencyFile(path.toString(), lists);
+        file = new EmergencyFile(path.toString(), kept);
     }
 
     @Test
@@ -48,7 +48,7 @@ class EmergencyFileTest {
 
         Files.delete(path);
         file.read();
-        assertThat(lists.current().replacing()).isEmpty();
+        assertThat(file.lists()).isEmpty();
         assertThat(file.stopsNode()).isFalse();
         assertThat(file.status()).isNull();
     }
@@ -61,12 +61,12 @@ class EmergencyFileTest {
         file.read();
 
         assertThat(file.stopsNode()).isTrue();
-        assertThat(lists.current().replacing()).containsOnlyKeys("billing", "shipping");
+        assertThat(file.lists()).containsOnlyKeys("billing", "shipping");
         assertThat(listed())
                 .containsExactlyInAnyOrder(
                         new ServiceInstance("web3", "billing", "10.0.0.7", 8080, false, Map.of("zone", "a"), ""),
                         new ServiceInstance("10.0.0.8:8080", "billing", "10.0.0.8", 8080, false, Map.of(), ""));
-        assertThat(lists.current().replacing().get("shipping"))
+        assertThat(file.lists().get("shipping"))
                 .containsExactly(new ServiceInstance(
                         "shipping.internal:8443",
                         "shipping",
@@ -81,18 +81,18 @@ class EmergencyFileTest {
     void itsListsOutlastItJustIfItHasStoppedTheNode() throws IOException {
         write(STOPPED.replace("stopped", "running"));
         write("{}");
-        assertThat(lists.current().kept()).isEmpty();
+        assertThat(kept.lists()).isEmpty();
 
         write(STOPPED);
         write("{}");
-        assertThat(lists.current().kept()).isEqualTo(Map.of("billing", List.of(BILLING)));
+        assertThat(kept.lists()).isEqualTo(Map.of("billing", List.of(BILLING)));
     }
 
     @Test
     void noPartOfAHalfWrittenFileEverChangesAnything() throws IOException {
         write(STOPPED);
         AtomicInteger changes = new AtomicInteger();
-        lists.onChange(changes::incrementAndGet);
+        file.onChange(changes::incrementAndGet);
         byte[] next = json("{'services':{'billing':[{'host':'10.0.0.8','port':8080}],'shop':[]}}");
 
         for (int length = 0; length < next.length; length++) {
@@ -150,7 +150,7 @@ class EmergencyFileTest {
     void anInvalidInstanceIsNamedAndDoesNotSpoilTheOthers() throws IOException {
         write("{'services':{'billing':[{'host':'10.0.0.7','port':8080},{'host':'http://b','port':80}],'shop':[]}}");
 
-        assertThat(lists.current().replacing()).isEqualTo(Map.of("billing", List.of(BILLING)));
+        assertThat(file.lists()).isEqualTo(Map.of("billing", List.of(BILLING)));
         assertThat(file.status()).contains("In billing, an instance is invalid", "http://b");
     }
 
@@ -187,7 +187,7 @@ class EmergencyFileTest {
     void readsWhatTheAgentsCommandPrints() throws IOException {
         write("{'node':'stopped', 'billing':[{'host':'10.0.0.7','port':8080}], 'members':[{'host':'m','port':1}]}");
 
-        assertThat(lists.current().replacing()).containsOnlyKeys("billing", "members");
+        assertThat(file.lists()).containsOnlyKeys("billing", "members");
         assertThat(file.stopsNode()).isTrue();
     }
 
@@ -216,6 +216,6 @@ class EmergencyFileTest {
     }
 
     private List<ServiceInstance> listed() {
-        return lists.current().replacing().get("billing");
+        return file.lists().get("billing");
     }
 }

@@ -1,0 +1,29 @@
+package io.gossip.spring.boot.internal.source;
+
+import java.util.concurrent.CompletableFuture;
+
+/** Lists the instances of services. Readers take no lock. */
+public interface InstanceSource {
+
+    /** The order of the sources. The first one that has an instance of a service supplies the whole list. */
+    enum Kind {
+        /** Also precedes other registries. */
+        EMERGENCY_FILE,
+        /** What the node knows, or the seeds before there is a node. */
+        CATALOG,
+        /** The lists from before the node was stopped or replaced. */
+        KEPT_LISTS,
+        /** The export in {@code gossip.remote.urls}. */
+        REMOTE_CLUSTER
+    }
+
+    Kind kind();
+
+    /** The same object until a list changes. */
+    ServiceLists current();
+
+    /** Completes soon, when the lists are no longer empty merely because the source has just started. */
+    default CompletableFuture<?> firstAnswer() {
+        return CompletableFuture.completedFuture(null);
+    }
+}
