@@ -31,7 +31,7 @@ import org.slf4j.LoggerFactory;
  * refuse further ones when its backlog is full. A process id would not do: containers have their own, and older nodes
  * announce none. If a program that is no member takes the port between two polls, it passes for the member until it ends.
  *
- * <p>Never blocks. Not thread-safe.
+ * <p>The node forgets a failed member after a day, which ends the wait for a paused process. Never blocks. Not thread-safe.
  */
 final class LocalServices {
 
