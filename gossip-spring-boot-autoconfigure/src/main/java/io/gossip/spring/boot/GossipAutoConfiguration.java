@@ -37,6 +37,7 @@ import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.BeanFactoryInitializer;
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.beans.factory.annotation.Qualifier;
 import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
@@ -306,11 +307,20 @@ public final class GossipAutoConfiguration {
     static class ReadyMembers {
 
         @Bean
+        SmartInitializingSingleton gossipReadyMembersWarning(NodeSettings settings, BeanFactory beans) {
+            return () -> {
+                if (settings.properties().readyMembers() != null) {
+                    GatedReadiness.warnIfUnused(beans);
+                }
+            };
+        }
+
+        @Bean
         static BeanPostProcessor gossipReadyMembers(BeanFactory beans) {
             return new BeanPostProcessor() {
                 @Override
                 public Object postProcessAfterInitialization(Object bean, String beanName) {
-                    if (!beanName.equals("readinessStateHealthIndicator") || !(bean instanceof HealthIndicator own)) {
+                    if (!beanName.equals(GatedReadiness.BEAN) || !(bean instanceof HealthIndicator own)) {
                         return bean;
                     }
                     NodeSettings settings = beans.getBean(NodeSettings.class);

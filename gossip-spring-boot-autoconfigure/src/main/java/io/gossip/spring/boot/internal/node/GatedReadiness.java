@@ -9,8 +9,11 @@ import java.net.InetAddress;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.boot.availability.ApplicationAvailability;
+import org.springframework.boot.health.actuate.endpoint.HealthEndpointGroup;
+import org.springframework.boot.health.actuate.endpoint.HealthEndpointGroups;
 import org.springframework.boot.health.application.ReadinessStateHealthIndicator;
 import org.springframework.boot.health.contributor.Health;
 import org.springframework.boot.health.contributor.HealthIndicator;
@@ -26,6 +29,9 @@ import org.springframework.boot.health.contributor.Status;
  * The detail {@code gossip} of this indicator says why the instance waits.
  */
 public final class GatedReadiness extends ReadinessStateHealthIndicator {
+
+    /** The bean that the gate replaces. */
+    public static final String BEAN = "readinessStateHealthIndicator";
 
     private final HealthIndicator application;
     private final ReadinessGate gate;
@@ -58,6 +64,19 @@ public final class GatedReadiness extends ReadinessStateHealthIndicator {
                                 .newThread(task)
                                 .start(),
                         System::nanoTime));
+    }
+
+    /** Warns if the readiness probe does not ask the gate. */
+    public static void warnIfUnused(BeanFactory beans) {
+        HealthEndpointGroups groups =
+                beans.getBeanProvider(HealthEndpointGroups.class).getIfUnique();
+        HealthEndpointGroup probe = groups == null ? null : groups.get("readiness");
+        if (!beans.containsBean(BEAN) || (probe != null && !probe.isMember("readinessState"))) {
+            LoggerFactory.getLogger(GatedReadiness.class)
+                    .warn("gossip.ready-members has no effect, because the readiness probe lacks the health indicator"
+                            + " readinessState. Enable that, and keep it in"
+                            + " management.endpoint.health.group.readiness.include");
+        }
     }
 
     @Override

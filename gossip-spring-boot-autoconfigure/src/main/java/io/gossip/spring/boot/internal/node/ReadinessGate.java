@@ -9,7 +9,6 @@ import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -32,7 +31,9 @@ import org.slf4j.LoggerFactory;
  * off stays ready.
  *
  * <p>The JVM reports a name without addresses and a failure of DNS with the same exception. So the name counts as empty
- * only while a seed has an address, which shows that DNS works.
+ * only while a seed has an address, which shows that DNS works. If DNS fails while an instance waits, the JVM may cache
+ * the seed longer than the name, and the instance gets through. Waiting for the caches would prevent that, but would hold
+ * back all correct instances after a restart of the whole cluster.
  *
  * <p>The probes drive it, so it has no lifecycle, and decides when the application is otherwise ready.
  *
@@ -45,12 +46,6 @@ final class ReadinessGate {
 
     private static final Logger log = LoggerFactory.getLogger(ReadinessGate.class);
 
-    /**
-     * Longer than the JVM caches addresses (30 s) and failures (10 s). When DNS fails or recovers, the two names change
-     * at different times, and the name seems empty in between.
-     */
-    private static final Duration EMPTY_FOR = Duration.ofSeconds(40);
-
     /** Half of what Kubernetes gives a probe. */
     private static final Duration PROBE_WAITS = Duration.ofMillis(500);
 
@@ -60,7 +55,7 @@ final class ReadinessGate {
     /** By then, DNS and its caches list an instance that is ready. */
     private static final Duration LISTED_AFTER = Duration.ofMinutes(2);
 
-    private static final int MOST_NAMED = 5;
+    private static final int MAX_NAMED = 5;
 
     /** What the gate needs to know of the node. */
     interface Node {
@@ -84,9 +79,6 @@ final class ReadinessGate {
     private CompletableFuture<Void> look = CompletableFuture.completedFuture(null);
     private @Nullable Long warnAt;
 
-    // Written by the looks, which run one after the other.
-    private volatile boolean looked;
-    private volatile @Nullable Long emptyCountsAt;
     private volatile @Nullable Long listedAt;
 
     ReadinessGate(
@@ -138,22 +130,14 @@ final class ReadinessGate {
     }
 
     private void look() {
-        boolean first = !looked;
-        looked = true;
-        Long countsAt = emptyCountsAt;
-        emptyCountsAt = null;
         Set<InetAddress> listed = addresses(name);
         if (!listed.isEmpty()) {
             compareWith(listed);
         } else if (seeds.stream().allMatch(seed -> addresses(seed).isEmpty())) {
             reason = "neither '" + name + "' nor a seed has an address. Check gossip.seeds, and that DNS answers";
-        } else if (first || isDue(countsAt)) {
+        } else {
             listedAt = in(LISTED_AFTER);
             open("'" + name + "' has no address, so it is among the first");
-        } else {
-            emptyCountsAt = Objects.requireNonNullElse(countsAt, in(EMPTY_FOR));
-            reason = "'" + name + "' has no address. That must last for " + EMPTY_FOR.toSeconds()
-                    + " s, to rule out a failure of DNS";
         }
     }
 
@@ -176,7 +160,7 @@ final class ReadinessGate {
                     + missing.stream()
                             .map(InetAddress::getHostAddress)
                             .sorted()
-                            .limit(MOST_NAMED)
+                            .limit(MAX_NAMED)
                             .collect(Collectors.joining(", "))
                     + ", and check that it reaches their gossip port";
         }

@@ -122,26 +122,12 @@ class ReadinessGateTest implements ReadinessGate.Node {
     }
 
     @Test
-    void staysClosedThroughAnOutageOfDnsWhileTheJvmCachesOneNameLonger() {
-        for (int outage = 0; outage < 2; outage++) {
-            dns.put("ready", List.of(A));
-            assertThat(gate.obstacle()).isPresent();
-            dns.remove("ready");
-            staysClosedFor(30);
-            dns.remove("gossip");
-            staysClosedFor(60);
-            dns.put("gossip", List.of(SELF));
-            staysClosedFor(10);
-        }
-    }
-
-    @Test
-    void opensWhenAllListedInstancesHaveGone() {
+    void opensAsSoonAsAllListedInstancesHaveGone() {
         dns.put("ready", List.of(A, B));
         assertThat(gate.obstacle()).isPresent();
         dns.remove("ready");
 
-        assertThat(secondsUntilReady()).isEqualTo(40);
+        assertThat(secondsUntilReady()).isZero();
     }
 
     @Test
@@ -150,7 +136,7 @@ class ReadinessGateTest implements ReadinessGate.Node {
         assertThat(gate.obstacle().orElseThrow()).contains("out of order");
         lookupIsBroken = false;
 
-        assertThat(secondsUntilReady()).isEqualTo(40);
+        assertThat(secondsUntilReady()).isZero();
     }
 
     @Test
