@@ -132,6 +132,15 @@ class BadDayIT {
             assertThat(node.localAddress())
                     .as("the hanging loop has not kept the port")
                     .isEqualTo(address);
+
+            hanging.complete(null);
+            await("the old loop leaves the meters of the new node alone")
+                    .during(Duration.ofSeconds(2))
+                    .atMost(Duration.ofSeconds(10))
+                    .until(() -> shop.getBean(MeterRegistry.class)
+                                    .find("gossip.packets.sent")
+                                    .summary()
+                            != null);
         } finally {
             hanging.complete(null);
         }
