@@ -9,6 +9,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
@@ -42,6 +43,9 @@ public final class ListedServices {
 
     private static final Pattern PORT = Pattern.compile("\\d{1,5}");
 
+    /** Includes the invisible characters in text that is copied from web pages. */
+    private static final Pattern BLANKS_AROUND = Pattern.compile("^[\\s\\p{Z}\\p{Cf}]+|[\\s\\p{Z}\\p{Cf}]+$");
+
     /** The number of tokens bounds the memory that an input of tiny values takes. */
     private static final JsonFactory JSON = JsonFactory.builder()
             .streamReadConstraints(
@@ -57,11 +61,20 @@ public final class ListedServices {
      * @throws IOException if it is something else, or exceeds a limit
      */
     public static Map<String, Object> parse(byte[] input) throws IOException {
+        return parse(input, false);
+    }
+
+    /** Parses what a person has typed: ignores blanks around names, and rejects a name that an object has twice. */
+    public static Map<String, Object> parseTyped(byte[] input) throws IOException {
+        return parse(input, true);
+    }
+
+    private static Map<String, Object> parse(byte[] input, boolean typed) throws IOException {
         if (input.length > MAX_BYTES) {
             throw new IOException("it has more than " + MAX_BYTES + " bytes");
         }
         try (JsonParser json = JSON.createParser(ObjectReadContext.empty(), input)) {
-            Map<String, Object> root = json.nextToken() == null ? null : asMap(value(json, false));
+            Map<String, Object> root = json.nextToken() == null ? null : asMap(value(json, typed, false));
             if (root == null || json.nextToken() != null) {
                 throw new IOException("it is not one JSON object");
             }
@@ -69,29 +82,35 @@ public final class ListedServices {
         } catch (StreamConstraintsException e) {
             throw new IOException("it has too many or too large values");
         } catch (JacksonException e) {
-            TokenStreamLocation at = e.getLocation();
-            throw new IOException("it is not valid JSON"
-                    + (at == null ? "" : " at line " + at.getLineNr() + ", column " + at.getColumnNr()));
+            throw new IOException("it is not valid JSON" + place(e.getLocation()));
         }
     }
 
-    /** @param exactKeys true for metadata, whose keys may differ in nothing but case */
-    private static @Nullable Object value(JsonParser json, boolean exactKeys) {
+    private static String place(@Nullable TokenStreamLocation at) {
+        return at == null ? "" : " at line " + at.getLineNr() + ", column " + at.getColumnNr();
+    }
+
+    /** @param exactKeys true for metadata and tags, whose keys may differ in nothing but case */
+    private static @Nullable Object value(JsonParser json, boolean typed, boolean exactKeys) throws IOException {
         if (json.currentToken() == JsonToken.START_OBJECT) {
-            Map<String, Object> fields = exactKeys ? new TreeMap<>() : new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
-            for (String name = json.nextName(); name != null; name = json.nextName()) {
-                json.nextToken();
-                Object value = value(json, name.equalsIgnoreCase("metadata"));
-                if (value != null) {
-                    fields.put(name, value);
+            Map<String, @Nullable Object> fields =
+                    exactKeys ? new TreeMap<>() : new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+            for (String written = json.nextName(); written != null; written = json.nextName()) {
+                String name = typed ? BLANKS_AROUND.matcher(written).replaceAll("") : written;
+                if (typed && fields.containsKey(name)) {
+                    throw new IOException(
+                            "'" + Printable.of(name) + "' appears a second time" + place(json.currentTokenLocation()));
                 }
+                json.nextToken();
+                fields.put(name, value(json, typed, name.equalsIgnoreCase("metadata") || name.equals("tags")));
             }
+            fields.values().removeIf(Objects::isNull);
             return fields;
         }
         if (json.currentToken() == JsonToken.START_ARRAY) {
             List<@Nullable Object> elements = new ArrayList<>();
             while (json.nextToken() != JsonToken.END_ARRAY) {
-                elements.add(value(json, false));
+                elements.add(value(json, typed, false));
             }
             return elements;
         }
@@ -131,8 +150,12 @@ public final class ListedServices {
         return instances;
     }
 
-    /** The id stays, so that a key has the same owner for all callers, wherever their list comes from. */
-    private static ProxiedInstance instance(
+    /**
+     * Converts one instance. The id stays, so that a key has the same owner for all callers, whatever their source.
+     *
+     * @throws IllegalArgumentException with the reason why it is invalid
+     */
+    public static ProxiedInstance instance(
             String service,
             @Nullable Map<String, Object> entry,
             long version,

@@ -1,20 +1,22 @@
 package io.gossip.spring.boot.internal.source;
 
 import io.gossip.discovery.ServiceInstance;
-import io.gossip.internal.ReportTags;
 import io.gossip.runtime.Printable;
 import io.gossip.spring.boot.internal.ListedServices;
+import io.gossip.wire.Address;
 import java.io.FileInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -33,23 +35,16 @@ public final class EmergencyFile extends ListedSource {
 
     private static final Logger log = LoggerFactory.getLogger(EmergencyFile.class);
 
-    private static final int MOST_NAMED = 10;
+    private static final String GRPC_PORT = "gRPC_port";
 
-    /**
-     * What the file says.
-     *
-     * @param services the lists that are not empty, by names that ignore case
-     * @param ignored what is wrong with parts of the file
-     */
-    public record Orders(Map<String, List<ServiceInstance>> services, boolean stopsNode, List<String> ignored) {
-
-        static final Orders NONE = new Orders(Map.of(), false, List.of());
-    }
+    /** The metadata that decides where calls go. Other values may be long or secret. */
+    private static final Set<String> LOGGED_METADATA = Set.of("grpc_port", "zone", "weight", "hint");
 
     private final @Nullable Path path;
     private final KeptLists kept;
+    private final Set<String> calledByGrpc = new ConcurrentSkipListSet<>(String.CASE_INSENSITIVE_ORDER);
     private byte @Nullable [] followed;
-    private volatile Orders orders = Orders.NONE;
+    private volatile EmergencyOrders orders = EmergencyOrders.NONE;
     private volatile @Nullable String status;
 
     /** @param name null if the application has no such file */
@@ -64,12 +59,12 @@ public final class EmergencyFile extends ListedSource {
     }
 
     /** What the file says now, for code that runs before there are beans. Logs nothing. */
-    public static Orders peek(@Nullable String name) {
+    public static EmergencyOrders peek(@Nullable String name) {
         try {
             byte[] content = name == null ? null : content(Path.of(name));
-            return content == null ? Orders.NONE : parse(content);
+            return content == null ? EmergencyOrders.NONE : EmergencyOrders.parse(content);
         } catch (IOException loggedOnceTheApplicationRuns) {
-            return Orders.NONE;
+            return EmergencyOrders.NONE;
         }
     }
 
@@ -78,7 +73,7 @@ public final class EmergencyFile extends ListedSource {
     }
 
     public boolean stopsNode() {
-        return orders.stopsNode;
+        return orders.stopsNode();
     }
 
     /** Tells the operator what the file does; null while it does not exist. */
@@ -86,33 +81,41 @@ public final class EmergencyFile extends ListedSource {
         return status;
     }
 
+    /** From the next reading on, warns if the file lists this service without the port that a gRPC channel needs. */
+    public void expectGrpcPort(String service) {
+        calledByGrpc.add(service);
+    }
+
     /** Follows the file as it is now. May block, and must not be called by two threads at once. */
     public void read() {
+        EmergencyOrders before = orders;
         String now;
         try {
             byte[] content = path == null ? null : content(path);
             if (!Arrays.equals(content, followed)) {
-                Orders next = content == null ? Orders.NONE : parse(content);
-                if (next.stopsNode) {
-                    kept.overwrite(next.services);
-                }
-                set(next.services);
-                orders = next; // last, so that the lists are in use before the node stops
+                apply(content == null ? EmergencyOrders.NONE : EmergencyOrders.parse(content));
                 followed = content;
             }
-            now = content == null ? null : path + " is in use: " + describe(orders);
+            now = content == null ? null : path + " is in use: " + describe();
         } catch (IOException e) {
             now = path + " cannot be read: " + e.getMessage()
-                    + (followed == null
-                            ? ". It has no effect"
-                            : ". Its earlier content stays in use: " + describe(orders));
+                    + (followed == null ? ". It has no effect" : ". Its earlier content stays in use: " + describe());
         }
         if (now == null && status != null) {
             log.info("The emergency file {} is gone", path);
-        } else if (now != null && !now.equals(status)) {
+        } else if (now != null && !(now.equals(status) && orders.equals(before))) {
             log.warn("The emergency file {}", now);
+            logChanges(before.services(), orders.services());
         }
         status = now;
+    }
+
+    private void apply(EmergencyOrders next) {
+        if (next.stopsNode()) {
+            kept.overwrite(next.services());
+        }
+        set(next.services());
+        orders = next; // last, so that the lists are in use before the node stops
     }
 
     /** Returns null if there is no file. */
@@ -127,70 +130,59 @@ public final class EmergencyFile extends ListedSource {
         }
     }
 
-    private static Orders parse(byte[] content) throws IOException {
-        Map<String, Object> root = ListedServices.parse(content);
-        String node =
-                String.valueOf(root.getOrDefault("node", "running")).strip().toLowerCase(Locale.ROOT);
-        if (!node.matches("stopped|running")) {
-            throw new IOException("its field node must be \"stopped\" or \"running\"");
-        }
-        root.remove("node");
-        Map<String, Object> listed = lists(root);
-        Map<String, List<ServiceInstance>> services = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
-        List<String> ignored = new ArrayList<>();
-        listed.forEach((service, entries) -> {
-            List<ServiceInstance> instances = ListedServices.instances(
-                            service,
-                            entries instanceof List<?> many ? many : List.of(entries),
-                            0,
-                            EmergencyFile::withoutReports,
-                            why -> ignored.add("In " + Printable.of(service) + ", " + why))
-                    .stream()
-                    .map(ListedServices::forCallers)
-                    .toList();
-            if (!instances.isEmpty()) {
-                services.put(service, instances);
-            }
-        });
-        return new Orders(services, node.equals("stopped"), ignored);
-    }
-
-    /** The agent's file has its lists in the field {@code services}, and its command {@code services --json} prints just them. */
-    private static Map<String, Object> lists(Map<String, Object> fields) throws IOException {
-        Map<String, Object> nested = ListedServices.asMap(fields.get("services"));
-        if (nested != null) {
-            fields.remove("services");
-            fields.remove("members");
-        }
-        for (Map.Entry<String, Object> field : fields.entrySet()) {
-            if (nested != null || field.getKey().equalsIgnoreCase("services") || !(field.getValue() instanceof List)) {
-                throw new IOException("its field '" + Printable.of(field.getKey()) + "' is wrong. It may have the field"
-                        + " node, and the field services with a list for each service");
-            }
-        }
-        return nested != null ? nested : fields;
-    }
-
-    /** What an instance said of itself when the file was copied would never change again. */
-    private static Map<String, String> withoutReports(Map<String, String> metadata) {
-        metadata.keySet().removeIf(ReportTags.NAMES.asMatchPredicate());
-        return metadata;
-    }
-
-    private static String describe(Orders orders) {
-        List<String> named = orders.services.entrySet().stream()
-                .limit(MOST_NAMED)
+    private String describe() {
+        Map<String, List<ServiceInstance>> services = orders.services();
+        String named = services.entrySet().stream()
                 .map(list ->
                         Printable.of(list.getKey()) + " (" + list.getValue().size() + ")")
-                .toList();
-        int more = orders.services.size() - named.size();
+                .collect(Collectors.joining(", "));
         StringBuilder text = new StringBuilder("it lists ")
-                .append(named.isEmpty() ? "no service" : String.join(", ", named))
-                .append(more > 0 ? " and " + more + " more" : "")
-                .append(orders.stopsNode ? ", and it stops the node" : "");
-        orders.ignored.stream()
-                .limit(MOST_NAMED)
-                .forEach(why -> text.append(". ").append(why));
+                .append(named.isEmpty() ? "no service" : named)
+                .append(orders.stopsNode() ? ", and it stops the node" : "");
+        orders.unknownFields()
+                .forEach((field, where) -> text.append(
+                        ". The unknown field '%s' is ignored in %s".formatted(field, String.join(", ", where))));
+        for (String service : calledByGrpc) {
+            List<ServiceInstance> instances = services.getOrDefault(service, List.of());
+            long lacking = instances.stream()
+                    .filter(instance -> !hasGrpcPort(instance))
+                    .count();
+            if (lacking > 0) {
+                text.append(". gRPC calls cannot reach %d of the %d instances of %s, whose metadata lacks a valid %s"
+                        .formatted(lacking, instances.size(), Printable.of(service), GRPC_PORT));
+            }
+        }
         return text.toString();
+    }
+
+    private static boolean hasGrpcPort(ServiceInstance instance) {
+        return instance.metadata().entrySet().stream()
+                .filter(entry -> entry.getKey().equalsIgnoreCase(GRPC_PORT)
+                        && entry.getValue().matches("\\d{1,5}"))
+                .map(entry -> Integer.parseInt(entry.getValue()))
+                .anyMatch(port -> port > 0 && port <= Address.MAX_PORT);
+    }
+
+    /** One line for each service, so that the operator can confirm every change. */
+    private static void logChanges(Map<String, List<ServiceInstance>> before, Map<String, List<ServiceInstance>> now) {
+        now.forEach((service, instances) -> {
+            if (!instances.equals(before.get(service))) {
+                log.warn(
+                        "The emergency file sends calls of {} to {}",
+                        Printable.of(service),
+                        instances.stream().map(EmergencyFile::summary).collect(Collectors.joining(", ")));
+            }
+        });
+        before.keySet().stream()
+                .filter(service -> !now.containsKey(service))
+                .forEach(service -> log.warn("The emergency file no longer lists {}", Printable.of(service)));
+    }
+
+    private static String summary(ServiceInstance instance) {
+        Map<String, String> metadata = new TreeMap<>(instance.metadata());
+        metadata.keySet().removeIf(key -> !LOGGED_METADATA.contains(key.toLowerCase(Locale.ROOT)));
+        return (instance.secure() ? "https://" : "http://")
+                + Address.text(instance.host(), instance.port())
+                + (metadata.isEmpty() ? "" : " " + Printable.of(metadata.toString()));
     }
 }

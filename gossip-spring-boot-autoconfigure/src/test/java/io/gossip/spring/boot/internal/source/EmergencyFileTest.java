@@ -15,10 +15,13 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class EmergencyFileTest {
@@ -146,12 +149,89 @@ class EmergencyFileTest {
         assertThat(file.status()).contains("not valid JSON at line 1").doesNotContain("hunter2");
     }
 
-    @Test
-    void anInvalidInstanceIsNamedAndDoesNotSpoilTheOthers() throws IOException {
-        write("{'services':{'billing':[{'host':'10.0.0.7','port':8080},{'host':'http://b','port':80}],'shop':[]}}");
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            'b':[GOOD,{'host':'h','prot':1}]                    | instance 2 of b is invalid: it needs the fields host and port. It has the unknown field 'prot'
+            'b':[{'host':'http://h','port':1}]                  | instance 1 of b is invalid: host is 'http://h'
+            'b':[{'host':'h','port':80800}]                     | instance 1 of b is invalid: port is 80800
+            'b':[{'host':'h','port':1,'secure':'yes'}]          | neither true nor false
+            'b':['h:1']                                         | instance 1 of b is invalid
+            'b':[null]                                          | instance 1 of b is invalid
+            'b':[GOOD,GOOD]                                     | instance 2 of b is invalid: it appears twice
+            'b':[GOOD],'b':[]                                   | 'b' appears a second time at line 1, column 42
+            'b':[GOOD],' B':[GOOD]                              | 'B' appears a second time
+            'b':[{'host':'h','port':1,'host':'i','port':2}]     | 'host' appears a second time
+            'b':[{'host':'h','port':1,'secure':null,'secure':true}] | 'secure' appears a second time
+            'b':[{'host':'h','port':1,'metadata':{'k':1,'k':2}}] | 'k' appears a second time
+            'b':[{'host':'h','port':1,'metadata':'zone=a'}]     | its metadata is not an object
+            'b':[{'host':'h','port':1,'metadata':['zone']}]     | its metadata is not an object
+            'b':[{'host':'h','port':1,'metadata':{'k':[1]}}]    | its metadata is not text
+            'node':'stopped'                                    | instance 1 of node is invalid
+            """)
+    void oneMistakeInTheListsChangesNothingAndIsNamed(String lists, String message) throws IOException {
+        write(STOPPED.replace("stopped", "running"));
 
+        write("{'services':{" + lists.replace("GOOD", "{'host':'h','port':1}") + "},'node':'stopped'}");
+
+        assertThat(file.status()).contains("cannot be read", message);
         assertThat(file.lists()).isEqualTo(Map.of("billing", List.of(BILLING)));
-        assertThat(file.status()).contains("In billing, an instance is invalid", "http://b");
+        assertThat(file.stopsNode()).isFalse();
+    }
+
+    @Test
+    void aSavedListMayHaveWhatTheClusterAllows() throws IOException {
+        write("""
+                {'members':[{'tags':{'zone':'a','Zone':'b'}}], 'services':{'billing':[
+                {'id':'same','host':'a','port':1,'metadata':{'key':'1','Key':'2','large':'%s'}},
+                {'id':'same','host':'b','port':1}]}}""".formatted("x".repeat(20_000)));
+
+        assertThat(file.status()).endsWith("is in use: it lists billing (2)");
+    }
+
+    @Test
+    void namesAnUnknownFieldAndUsesTheFile() throws IOException {
+        assertThat(logOf("{'billing':[{'host':'10.0.0.7','port':8080,'scheme':'https'}]}"))
+                .contains("is in use", "The unknown field 'scheme' is ignored in billing", "to http://10.0.0.7:8080");
+    }
+
+    @Test
+    void ignoresBlanksAroundNames() throws IOException {
+        write("{' node':'stopped','services ':{' billing\u00a0':[{'host ':'h',' port':1,'metadata':{'zone ':'a'}}]}}");
+
+        assertThat(listed())
+                .containsExactly(new ServiceInstance("h:1", "billing", "h", 1, false, Map.of("zone", "a"), ""));
+        assertThat(file.stopsNode()).isTrue();
+    }
+
+    @Test
+    void logsEachChangeOfEachServiceOnceAndNoSecret() throws IOException {
+        String many = IntStream.range(10, 40)
+                .mapToObj(i -> "'s%d':[{'host':'h%d','port':1,'metadata':{'password':'hunter2'}}]".formatted(i, i))
+                .collect(Collectors.joining(",", "{", "}"));
+        assertThat(logOf(many))
+                .hasLineCount(31)
+                .contains("s39 (1)", "sends calls of s39 to http://h39:1")
+                .doesNotContain("hunter2");
+        assertThat(logOf(many)).isEmpty();
+
+        String corrected = many.replace("'h25'", "'right'");
+        assertThat(logOf(corrected)).hasLineCount(2).contains("is in use", "sends calls of s25 to http://right:1");
+        assertThat(logOf(corrected.replace("'s30'", "'other'"))).hasLineCount(3).contains("no longer lists s30");
+    }
+
+    @Test
+    void warnsOfAListWithoutThePortThatAChannelNeeds() throws IOException {
+        String lists = "{'billing':[{'host':'a','port':1,'metadata':{'grpc_port':9090}},{'host':'b','port':1%s}]}";
+        assertThat(logOf(lists.formatted(""))).doesNotContain("gRPC calls");
+
+        file.expectGrpcPort("Billing");
+        file.expectGrpcPort("unlisted");
+
+        assertThat(logOf(lists.formatted(""))).contains("gRPC calls cannot reach 1 of the 2 instances of Billing");
+        assertThat(logOf(lists.formatted(",'metadata':{'gRPC_port':'90900'}"))).contains("lacks a valid gRPC_port");
+        assertThat(logOf(lists.formatted(",'metadata':{'gRPC_port':'9090'}")))
+                .contains("http://b:1 {gRPC_port=9090}")
+                .doesNotContain("gRPC calls");
     }
 
     @Test
@@ -164,7 +244,7 @@ class EmergencyFileTest {
 
         for (byte[] saved : List.of(("\uFEFF" + typed).getBytes(UTF_8), typed.getBytes(UTF_16))) {
             Files.write(path, saved);
-            EmergencyFile.Orders orders = EmergencyFile.peek(path.toString());
+            EmergencyOrders orders = EmergencyFile.peek(path.toString());
             assertThat(orders.services().get("BILLING")).containsExactly(BILLING);
             assertThat(orders.stopsNode()).isTrue();
         }
@@ -204,6 +284,11 @@ class EmergencyFileTest {
 
             assertThat(listed()).extracting(ServiceInstance::host).containsExactly(host);
         }
+    }
+
+    private String logOf(String text) throws IOException {
+        Files.write(path, json(text));
+        return LoggedWarnings.of(EmergencyFile.class, file::read);
     }
 
     private void write(String text) throws IOException {

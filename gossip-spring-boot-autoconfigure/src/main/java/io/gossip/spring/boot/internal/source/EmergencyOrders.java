@@ -1,0 +1,106 @@
+package io.gossip.spring.boot.internal.source;
+
+import io.gossip.discovery.ServiceInstance;
+import io.gossip.internal.ReportTags;
+import io.gossip.runtime.Printable;
+import io.gossip.spring.boot.internal.ListedServices;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/**
+ * What an emergency file says. It is typed under pressure, so one mistake makes all of it unreadable: the rest alone
+ * could return a service to the distrusted cluster, or stop the nodes without a list.
+ *
+ * @param services the lists that are not empty, by names that ignore case
+ * @param unknownFields the services in whose instances each unknown field appears; a later version may define it
+ */
+public record EmergencyOrders(
+        Map<String, List<ServiceInstance>> services, boolean stopsNode, Map<String, Set<String>> unknownFields) {
+
+    static final EmergencyOrders NONE = new EmergencyOrders(Map.of(), false, Map.of());
+
+    /** {@code suspected} is in the lists that the agent saves, and is ignored. */
+    private static final Set<String> FIELDS = Set.of("id", "host", "port", "secure", "suspected", "metadata");
+
+    /** @throws IOException with the place and the cause of a mistake */
+    static EmergencyOrders parse(byte[] content) throws IOException {
+        Map<String, Object> root = ListedServices.parseTyped(content);
+        String node =
+                String.valueOf(root.getOrDefault("node", "running")).strip().toLowerCase(Locale.ROOT);
+        if (!node.matches("stopped|running")) {
+            throw new IOException("its field node must be \"stopped\" or \"running\"");
+        }
+        root.remove("node");
+        EmergencyOrders orders = new EmergencyOrders(
+                new TreeMap<>(String.CASE_INSENSITIVE_ORDER), node.equals("stopped"), new TreeMap<>());
+        for (Map.Entry<String, Object> list : lists(root).entrySet()) {
+            orders.add(list.getKey(), list.getValue() instanceof List<?> many ? many : List.of(list.getValue()));
+        }
+        return orders;
+    }
+
+    /** The agent's file has its lists in the field {@code services}, and {@code services --json} prints just them. */
+    private static Map<String, Object> lists(Map<String, Object> fields) throws IOException {
+        Map<String, Object> nested = ListedServices.asMap(fields.get("services"));
+        if (nested != null) {
+            fields.remove("services");
+            fields.remove("members");
+        }
+        for (Map.Entry<String, Object> field : fields.entrySet()) {
+            if (nested != null || field.getKey().equalsIgnoreCase("services") || !(field.getValue() instanceof List)) {
+                throw new IOException("its field '" + Printable.of(field.getKey()) + "' is wrong. It may have the field"
+                        + " node, and the field services with a list for each service");
+            }
+        }
+        return nested != null ? nested : fields;
+    }
+
+    private void add(String service, List<?> entries) throws IOException {
+        List<ServiceInstance> instances = new ArrayList<>();
+        // The id alone may repeat in a saved list, because the cluster does not keep two members from using one.
+        Set<List<Object>> seen = new HashSet<>();
+        for (Object entry : entries) {
+            Map<String, Object> fields = ListedServices.asMap(entry);
+            List<String> unknown = fields == null
+                    ? List.of()
+                    : fields.keySet().stream()
+                            .filter(field -> !FIELDS.contains(field.toLowerCase(Locale.ROOT)))
+                            .map(Printable::of)
+                            .toList();
+            try {
+                ServiceInstance instance = ListedServices.forCallers(
+                        ListedServices.instance(service, fields, 0, EmergencyOrders::withoutReports));
+                if (fields != null && !(fields.getOrDefault("metadata", Map.of()) instanceof Map)) {
+                    throw new IllegalArgumentException("its metadata is not an object, such as { \"zone\": \"a\" }");
+                }
+                if (!seen.add(List.of(instance.instanceId(), instance.host(), instance.port()))) {
+                    throw new IllegalArgumentException("it appears twice");
+                }
+                instances.add(instance);
+            } catch (IllegalArgumentException e) {
+                throw new IOException("instance " + (instances.size() + 1) + " of " + Printable.of(service)
+                        + " is invalid: " + Printable.of(String.valueOf(e.getMessage()))
+                        + (unknown.isEmpty() ? "" : ". It has the unknown field '" + unknown.get(0) + "'"));
+            }
+            unknown.forEach(field -> unknownFields
+                    .computeIfAbsent(field, first -> new TreeSet<>())
+                    .add(Printable.of(service)));
+        }
+        if (!instances.isEmpty()) {
+            services.put(service, List.copyOf(instances));
+        }
+    }
+
+    /** What an instance said of itself when the file was copied would never change again. */
+    private static Map<String, String> withoutReports(Map<String, String> metadata) {
+        metadata.keySet().removeIf(ReportTags.NAMES.asMatchPredicate());
+        return metadata;
+    }
+}
