@@ -1,4 +1,4 @@
-# Lets the members of a namespace call each other. Add the other ports that they call, such as one for gRPC.
+# Lets the members of a namespace call each other. Add the other ports that they call.
 # Leave this file out if your own policies decide who may call whom. Calls go to the address of a pod, so those
 # policies must select pods.
 apiVersion: networking.k8s.io/v1
@@ -14,4 +14,5 @@ spec:
         - podSelector:
             matchLabels: { gossip: member }
       ports:
-        - { port: http }           # the name of the application's port
+        - { port: http }           # the names of the application's ports
+        - { port: grpc }

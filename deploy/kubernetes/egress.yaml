@@ -17,6 +17,7 @@ spec:
         - { port: 7946, protocol: UDP }
         - { port: 7946, protocol: TCP }
         - { port: http }
+        - { port: grpc }
     - to:
         - namespaceSelector:
             matchLabels: { kubernetes.io/metadata.name: kube-system }

@@ -44,6 +44,7 @@ spec:                                     # no replicas, or each apply would ove
           args: [inventory]
           ports:
             - { name: http, containerPort: 8080 }
+            - { name: grpc, containerPort: 9090 }   # unused if the application serves no gRPC
           env:
             - { name: SERVER_PORT, value: "8080" }
             - { name: GOSSIP_SEEDS, value: gossip }
@@ -106,6 +107,7 @@ spec:
   selector: { app: inventory }
   ports:
     - { name: http, port: 8080, targetPort: http }
+    - { name: grpc, port: 9090, targetPort: grpc }   # the file's gRPC_port
 ---
 apiVersion: autoscaling/v2
 kind: HorizontalPodAutoscaler             # needs Kubernetes' metrics server to add pods

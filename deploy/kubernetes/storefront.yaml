@@ -36,6 +36,7 @@ spec:
           args: [storefront]
           ports:
             - { name: http, containerPort: 8080 }
+            - { name: grpc, containerPort: 9090 }
           env:
             - { name: SERVER_PORT, value: "8080" }
             - { name: GOSSIP_SEEDS, value: gossip }
@@ -89,6 +90,7 @@ spec:
   selector: { app: storefront }
   ports:
     - { name: http, port: 8080, targetPort: http }
+    - { name: grpc, port: 9090, targetPort: grpc }
 ---
 apiVersion: autoscaling/v2
 kind: HorizontalPodAutoscaler
