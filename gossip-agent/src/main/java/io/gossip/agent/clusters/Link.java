@@ -16,7 +16,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** What an import has received from its {@link ExportPoller}, and whether that is still current. Any thread may read it. */
-final class Link implements ExportPoller.Listener<Map<String, List<ProxiedInstance>>> {
+final class Link implements ExportPoller.Receiver<Map<String, List<ProxiedInstance>>> {
 
     /** Long enough to wait for one frozen exporter, and to ask the others. */
     static final Duration STALE_AFTER = Duration.ofSeconds(10);

@@ -39,7 +39,7 @@ public final class ExportPoller<T> {
     public record Problem(URI url, String exporter, String reason) {}
 
     /** Gets the outcome of each request that matters. The calls come one at a time, and must not block. */
-    public interface Listener<T> {
+    public interface Receiver<T> {
 
         /** @throws IOException if it is no valid export, which counts as a refusal */
         T read(Exporters.Download download) throws IOException;
@@ -162,7 +162,7 @@ public final class ExportPoller<T> {
 
     private final Exporters network;
     private final Pace pace;
-    private final Listener<T> listener;
+    private final Receiver<T> receiver;
     private final Executor executor;
     private final LongSupplier nanoTime;
     private final List<Host> hosts = new ArrayList<>();
@@ -176,12 +176,12 @@ public final class ExportPoller<T> {
             List<URI> urls,
             Exporters network,
             Pace pace,
-            Listener<T> listener,
+            Receiver<T> receiver,
             Executor executor,
             LongSupplier nanoTime) {
         this.network = network;
         this.pace = pace;
-        this.listener = listener;
+        this.receiver = receiver;
         this.executor = executor;
         this.nanoTime = nanoTime;
         urls.forEach(url -> hosts.add(new Host(url)));
@@ -223,14 +223,14 @@ public final class ExportPoller<T> {
         if (download != null && !download.whole()) {
             String reason = "it is starting or has lost many members, and may be missing instances";
             passOver(
-                    exporter, new Received<>(listener.read(download), nanoTime.getAsLong()), reason, pace.afterRefusal);
+                    exporter, new Received<>(receiver.read(download), nanoTime.getAsLong()), reason, pace.afterRefusal);
             return;
         }
         boolean unchanged = true;
         if (download != null) {
             String latest = Exporters.tagOf(download.json());
             unchanged = chosen != null && latest.equals(digest);
-            whole = unchanged ? whole : listener.read(download);
+            whole = unchanged ? whole : receiver.read(download);
             digest = latest;
             tag = Objects.requireNonNullElse(download.tag(), digest);
         }
@@ -247,7 +247,7 @@ public final class ExportPoller<T> {
                 }
             }
         }
-        listener.onWhole(Objects.requireNonNull(whole), unchanged, exporter.name);
+        receiver.onWhole(Objects.requireNonNull(whole), unchanged, exporter.name);
     }
 
     private synchronized void passOver(
@@ -263,7 +263,7 @@ public final class ExportPoller<T> {
         List<Problem> problems =
                 all.stream().map(any -> any.problem).filter(Objects::nonNull).toList();
         boolean allAsked = problems.size() == all.size() && hosts.stream().noneMatch(host -> host.exporters.isEmpty());
-        listener.onProblem(
+        receiver.onProblem(
                 all.stream().map(any -> any.partial).filter(Objects::nonNull).toList(),
                 allAsked ? problems : List.of());
     }

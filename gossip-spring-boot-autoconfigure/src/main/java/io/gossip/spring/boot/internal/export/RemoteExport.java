@@ -18,7 +18,7 @@ import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 
 /** What a remote caller has received from its {@link ExportPoller}. Any thread may read it. */
-public final class RemoteExport implements ExportPoller.Listener<Map<String, List<ServiceInstance>>> {
+public final class RemoteExport implements ExportPoller.Receiver<Map<String, List<ServiceInstance>>> {
 
     /**
      * A change arrives well within 10 s. Long polling would hold one of the agent's threads for each caller, and the
@@ -44,9 +44,9 @@ public final class RemoteExport implements ExportPoller.Listener<Map<String, Lis
      * @param exports the whole export, or all partial ones
      * @param problems why each URL has sent no whole export
      */
-    record Result(Status status, List<Map<String, List<ServiceInstance>>> exports, String problems) {
+    record PollResult(Status status, List<Map<String, List<ServiceInstance>>> exports, String problems) {
 
-        static final Result NONE = new Result(Status.PENDING, List.of(), "");
+        static final PollResult NONE = new PollResult(Status.PENDING, List.of(), "");
 
         /** Returns lists by names that ignore case. None is empty. A partial export removes no known instance. */
         Map<String, List<ServiceInstance>> applyTo(Map<String, List<ServiceInstance>> known) {
@@ -55,7 +55,7 @@ public final class RemoteExport implements ExportPoller.Listener<Map<String, Lis
     }
 
     private final ExportPoller<?> poller;
-    private volatile Result result = Result.NONE;
+    private volatile PollResult result = PollResult.NONE;
 
     /** Ends the pause of whoever calls {@link #poll}, so that neither the next step nor a result waits for it. */
     private volatile Runnable wakeUp = () -> {};
@@ -74,14 +74,14 @@ public final class RemoteExport implements ExportPoller.Listener<Map<String, Lis
      *
      * @param wakeUp runs when it is worth calling again
      */
-    Result poll(Runnable wakeUp) {
+    PollResult poll(Runnable wakeUp) {
         this.wakeUp = wakeUp;
         poller.ask();
         return result;
     }
 
     /**
-     * Waits until one agent has sent a whole export, or all have answered, and {@linkplain Result#applyTo applies} that.
+     * Waits until one agent has sent a whole export, or all have answered, and {@linkplain PollResult#applyTo applies} that.
      *
      * @throws IOException with the reason for each URL, if no agent sends a list
      */
@@ -89,7 +89,7 @@ public final class RemoteExport implements ExportPoller.Listener<Map<String, Lis
         Semaphore progress = new Semaphore(0);
         long end = System.nanoTime() + DOWNLOAD_TIMEOUT.toNanos();
         try {
-            Result now;
+            PollResult now;
             while ((now = poll(progress::release)).status == Status.PENDING) {
                 if (!progress.tryAcquire(end - System.nanoTime(), TimeUnit.NANOSECONDS)) {
                     throw new IOException("no agent has answered within " + DOWNLOAD_TIMEOUT.toSeconds() + " s");
@@ -108,19 +108,19 @@ public final class RemoteExport implements ExportPoller.Listener<Map<String, Lis
     /** Closes all connections. Any thread may call this, and a later poll connects again. */
     public void close() {
         poller.close();
-        result = Result.NONE;
+        result = PollResult.NONE;
     }
 
     @Override
     public void onWhole(Map<String, List<ServiceInstance>> export, boolean unchanged, String exporter) {
-        result = new Result(Status.WHOLE, List.of(export), "");
+        result = new PollResult(Status.WHOLE, List.of(export), "");
     }
 
     @Override
     public void onProblem(
             List<ExportPoller.Received<Map<String, List<ServiceInstance>>>> partial,
             List<ExportPoller.Problem> problems) {
-        result = new Result(
+        result = new PollResult(
                 problems.isEmpty() ? Status.PENDING : partial.isEmpty() ? Status.FAILED : Status.PARTIAL,
                 partial.stream().map(ExportPoller.Received::export).toList(),
                 problems.stream()

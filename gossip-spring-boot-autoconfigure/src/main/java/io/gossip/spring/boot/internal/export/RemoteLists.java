@@ -45,7 +45,7 @@ public final class RemoteLists {
     private @Nullable LocalServices local;
     private Map<String, List<ServiceInstance>> localServices = Map.of();
     private long confirmedAt;
-    private RemoteExport.Result applied = RemoteExport.Result.NONE;
+    private RemoteExport.PollResult applied = RemoteExport.PollResult.NONE;
     private Status logged = Status.PENDING;
     private Map<String, List<ServiceInstance>> services = Map.of();
 
@@ -116,7 +116,7 @@ public final class RemoteLists {
         if (!nearby.equals(localServices)) {
             publish(nearby);
         }
-        RemoteExport.Result result = source.poll(this::wakeUp);
+        RemoteExport.PollResult result = source.poll(this::wakeUp);
         if (result != applied) {
             long now = nanoTime.getAsLong();
             services = result.applyTo(now - confirmedAt >= KEPT_FOR.toNanos() ? Map.of() : services);
@@ -136,7 +136,7 @@ public final class RemoteLists {
         localServices = nearby;
     }
 
-    private void report(RemoteExport.Result result) {
+    private void report(RemoteExport.PollResult result) {
         Status status = result.status();
         if (status == Status.PENDING) {
             return;
@@ -150,8 +150,8 @@ public final class RemoteLists {
             log.info("The cluster in gossip.remote.urls offers {} services", services.size());
         } else if (status != logged && status == Status.PARTIAL) {
             log.warn(
-                    "Cannot get the whole list from gossip.remote.urls, and will keep trying. {} services are known. The"
-                            + " agents are starting, are cut off, or have not yet seen an instance of a service that they export",
+                    "Cannot get the whole list from gossip.remote.urls, and will keep trying. The agents are starting,"
+                            + " are cut off, or have seen no instance of a service that they export. Known services: {}",
                     services.size());
         } else if (status != logged) {
             log.warn(

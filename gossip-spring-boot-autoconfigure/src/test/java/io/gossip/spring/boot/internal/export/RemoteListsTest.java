@@ -168,7 +168,7 @@ class RemoteListsTest implements Exporters {
         answers.put("a", new Download(null, json("{'live':{}}"), false));
 
         assertThat(LoggedWarnings.of(RemoteLists.class, this::poll))
-                .contains("Cannot get the whole list", "0 services");
+                .contains("Cannot get the whole list", "Known services: 0");
         assertThat(LoggedWarnings.of(RemoteLists.class, this::poll)).isEmpty();
     }
 
