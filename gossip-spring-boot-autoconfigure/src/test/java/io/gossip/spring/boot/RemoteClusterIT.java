@@ -2,6 +2,7 @@ package io.gossip.spring.boot;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
 
 import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsServer;
@@ -11,6 +12,7 @@ import io.gossip.serf.Member;
 import io.gossip.serf.MemberStatus;
 import io.gossip.spring.boot.discovery.GossipDiscoveryClientAutoConfiguration;
 import io.gossip.spring.boot.discovery.GossipDiscoveryEventsAutoConfiguration;
+import io.gossip.spring.boot.internal.export.RemoteExport;
 import io.gossip.spring.boot.internal.export.RemoteLists;
 import io.gossip.testing.Authority;
 import io.gossip.testing.FreePorts;
@@ -63,6 +65,7 @@ class RemoteClusterIT {
     private final AtomicInteger requests = new AtomicInteger();
     private HttpsServer agent;
     private Process copy;
+    private SslBundle bundle;
     private String url;
     private ApplicationContextRunner laptop;
 
@@ -70,7 +73,7 @@ class RemoteClusterIT {
     void export() throws IOException {
         Authority authority = new Authority("test");
         Authority.Identity identity = authority.issueFor(Authority.newKeys("EC", 256), "localhost");
-        SslBundle bundle = SslBundle.of(new PemSslStoreBundle(
+        bundle = SslBundle.of(new PemSslStoreBundle(
                 PemSslStoreDetails.forCertificate(identity.certificatePem()).withPrivateKey(identity.keyPem()),
                 PemSslStoreDetails.forCertificate(authority.pem())));
         agent = HttpsServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
@@ -237,6 +240,20 @@ class RemoteClusterIT {
 
     private static MemberStatus statusOfTheCopy(GossipNode node) {
         return node.serf().member("copy").map(Member::status).orElse(MemberStatus.LEFT);
+    }
+
+    @Test
+    void aLookUpBeforeTheStartWaitsForTheAgent() throws IOException {
+        GossipProperties.Remote settings = new GossipProperties.Remote(List.of(url), "sesame'", "test");
+        RemoteExport export = RemoteCluster.connect(settings, (name, client) -> client.use(bundle));
+        try {
+            assertThat(export.download(Map.of())).containsOnlyKeys("billing");
+            agent.stop(0);
+            export.close();
+            assertThatIOException().isThrownBy(() -> export.download(Map.of())).withMessageContaining(url);
+        } finally {
+            export.close();
+        }
     }
 
     @Test

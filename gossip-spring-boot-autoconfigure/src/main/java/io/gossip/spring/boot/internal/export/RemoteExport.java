@@ -89,11 +89,12 @@ public final class RemoteExport implements ExportPoller.Receiver<Map<String, Lis
         Semaphore progress = new Semaphore(0);
         long end = System.nanoTime() + DOWNLOAD_TIMEOUT.toNanos();
         try {
-            PollResult now;
-            while ((now = poll(progress::release)).status == Status.PENDING) {
+            PollResult now = poll(progress::release);
+            while (now.status == Status.PENDING) {
                 if (!progress.tryAcquire(end - System.nanoTime(), TimeUnit.NANOSECONDS)) {
                     throw new IOException("no agent has answered within " + DOWNLOAD_TIMEOUT.toSeconds() + " s");
                 }
+                now = poll(progress::release);
             }
             if (now.status == Status.FAILED) {
                 throw new IOException(now.problems);
