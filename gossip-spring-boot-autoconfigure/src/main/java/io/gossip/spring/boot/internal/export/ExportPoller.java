@@ -41,10 +41,10 @@ public final class ExportPoller<T> {
     /** Gets the outcome of each request that matters. The calls come one at a time, and must not block. */
     public interface Receiver<T> {
 
-        /** @throws IOException if it is no valid export, which counts as a refusal */
+        /** Parses an answer. An exception counts as a refusal. */
         T read(Exporters.Download download) throws IOException;
 
-        /** @param unchanged whether it is the last whole export, and has not been read again */
+        /** A request has brought a whole export. An unchanged one has not been read again. */
         void onWhole(T export, boolean unchanged, String exporter);
 
         /**
