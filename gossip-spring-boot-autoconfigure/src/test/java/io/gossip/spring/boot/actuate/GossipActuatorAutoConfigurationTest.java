@@ -269,7 +269,7 @@ class GossipActuatorAutoConfigurationTest {
                                 "keys":["9f9f5111f7b27a78"],"tagBytes":11,"maxTagBytes":512,\
                                 "queues":{"members":1,"intents":0,"queries":0,"events":0},"isolated":null,"nameConflict":null,"warnings":[],"commit":%s},\
                                 "members":[%s],"services":{},\
-                                "history":[{"time":"%s","member":"a","text":"a at %s joined"}],"avoided":[]}\
+                                "history":[{"time":"%s","member":"a","text":"a at %s joined"}],"avoided":[],"sources":{}}\
                                 """.formatted(
                                             JsonMapper.shared().writeValueAsString(BuildCommit.ID),
                                             member,

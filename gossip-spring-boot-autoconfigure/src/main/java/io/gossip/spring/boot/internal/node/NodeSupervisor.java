@@ -117,8 +117,10 @@ public final class NodeSupervisor implements SmartLifecycle, DisposableBean {
 
     /** The application may connect and disconnect a running node itself, so the node has the last word on that. */
     public ConnectionState state() {
-        // Reads the state last, because the supervisor may just have begun to disconnect the node.
-        return !bean.obtain().isConnected() && state == RUNNING ? OFFLINE : state;
+        // Reads the state before and after, because the supervisor may be connecting or disconnecting the node.
+        boolean disconnected = state == RUNNING && !bean.obtain().isConnected();
+        ConnectionState now = state;
+        return disconnected && now == RUNNING ? OFFLINE : now;
     }
 
     public boolean isStopped() {
