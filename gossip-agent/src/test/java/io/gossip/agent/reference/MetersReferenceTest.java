@@ -7,7 +7,7 @@ import io.gossip.micrometer.MemberGauges;
 import io.gossip.micrometer.MicrometerMetrics;
 import io.gossip.spring.boot.GossipProperties;
 import io.gossip.spring.boot.actuate.GossipMetricsAutoConfiguration;
-import io.gossip.spring.boot.internal.EmergencyFile;
+import io.gossip.spring.boot.internal.source.EmergencyFile;
 import io.gossip.spring.boot.loadbalancer.internal.BalancedServices;
 import io.micrometer.core.instrument.Meter;
 import io.micrometer.core.instrument.MeterRegistry;

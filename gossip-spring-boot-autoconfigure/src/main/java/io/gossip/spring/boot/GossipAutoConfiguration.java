@@ -279,7 +279,7 @@ public final class GossipAutoConfiguration {
     @Bean(destroyMethod = "stop")
     @ConditionalOnMissingBean
     RemoteLists gossipRemoteLists(
-            NodeSettings settings, NodeSupervisor supervisor, ObjectProvider<SslBundles> bundles) {
+            NodeSettings settings, NodeSupervisor supervisor, GossipNode node, ObjectProvider<SslBundles> bundles) {
         RemoteExport export = !settings.mode().remoteCaller() || supervisor.state() == ConnectionState.OFFLINE
                 ? null
                 : RemoteCluster.connect(
@@ -287,6 +287,7 @@ public final class GossipAutoConfiguration {
                         (name, client) -> client.follow(
                                 bundles.getIfAvailable(DefaultSslBundleRegistry::new), RemoteCluster.BUNDLE, name));
         RemoteLists remote = new RemoteLists(export, System::nanoTime);
+        remote.preferLocalServices(node);
         if (supervisor.connectsAtOnce()) {
             remote.start();
         }

@@ -7,6 +7,8 @@ import io.gossip.spring.boot.GossipAutoConfiguration;
 import io.gossip.spring.boot.GossipProperties;
 import io.gossip.spring.boot.discovery.GossipDiscoveryClient;
 import io.gossip.spring.boot.internal.ServedCalls;
+import io.gossip.spring.boot.internal.ServiceSettings;
+import io.gossip.spring.boot.internal.source.EmergencyFile;
 import io.gossip.spring.boot.loadbalancer.internal.BalancedServices;
 import io.gossip.spring.boot.loadbalancer.internal.RoutingConfiguration;
 import io.gossip.spring.boot.registry.GossipRegistration;
@@ -51,11 +53,18 @@ public final class GossipGrpcAutoConfiguration {
                 ObjectProvider<ServiceCatalog> catalog,
                 ObjectProvider<GossipProperties> properties,
                 ObjectProvider<BalancedServices> services,
+                ObjectProvider<EmergencyFile> emergency,
                 ObjectProvider<Serf> serf) {
             return new GossipNameResolverProvider(
                     () -> client.getIfAvailable(() -> new GossipDiscoveryClient(catalog.getObject())),
                     service -> {
                         Serf node = serf.getObject();
+                        emergency.getObject().expectGrpcPort(service);
+                        String fallback = ServiceSettings.find(
+                                service, properties.getObject().loadbalancer().fallbacks());
+                        if (fallback != null) {
+                            emergency.getObject().expectGrpcPort(fallback);
+                        }
                         return services.getObject()
                                 .grpc(service, () -> node.self().tags().get("zone"));
                     },

@@ -3,8 +3,8 @@ package io.gossip.spring.boot.internal.export;
 import io.gossip.GossipNode;
 import io.gossip.discovery.ServiceInstance;
 import io.gossip.spring.boot.internal.Poller;
-import io.gossip.spring.boot.internal.SpareLists;
 import io.gossip.spring.boot.internal.export.RemoteExport.Status;
+import io.gossip.spring.boot.internal.source.ListedSource;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -23,7 +23,7 @@ import org.slf4j.LoggerFactory;
  * <p>{@link LocalServices} replace that cluster's in these lists, although the catalog has them too. So no call slips
  * through to the cluster at the moment when the catalog drops a process that stands at a breakpoint.
  */
-public final class RemoteLists {
+public final class RemoteLists extends ListedSource {
 
     /** Between two looks for work that is due. */
     static final Duration TICK = Duration.ofMillis(100);
@@ -37,7 +37,6 @@ public final class RemoteLists {
     private static final Logger log = LoggerFactory.getLogger(RemoteLists.class);
 
     private final @Nullable RemoteExport export;
-    private final SpareLists lists;
     private final LongSupplier nanoTime;
     private volatile CompletableFuture<Boolean> firstAnswer = CompletableFuture.completedFuture(true);
     private volatile @Nullable String trouble;
@@ -50,14 +49,14 @@ public final class RemoteLists {
     private Map<String, List<ServiceInstance>> services = Map.of();
 
     /** @param export null if the application calls no cluster from outside */
-    public RemoteLists(@Nullable RemoteExport export, SpareLists lists, LongSupplier nanoTime) {
+    public RemoteLists(@Nullable RemoteExport export, LongSupplier nanoTime) {
+        super(Kind.REMOTE_CLUSTER);
         this.export = export;
-        this.lists = lists;
         this.nanoTime = nanoTime;
         this.confirmedAt = nanoTime.getAsLong();
     }
 
-    /** Completes soon, when the lists are no longer empty merely because the application has just started. */
+    @Override
     public CompletableFuture<?> firstAnswer() {
         return firstAnswer;
     }
@@ -132,7 +131,7 @@ public final class RemoteLists {
         Map<String, List<ServiceInstance>> all = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
         all.putAll(nearby);
         services.forEach(all::putIfAbsent);
-        lists.remote(all);
+        set(all);
         localServices = nearby;
     }
 

@@ -3,7 +3,7 @@ package io.gossip.spring.boot.loadbalancer.internal;
 import io.gossip.GossipNode;
 import io.gossip.spring.boot.GossipProperties;
 import io.gossip.spring.boot.discovery.CatalogView;
-import io.gossip.spring.boot.internal.SpareLists;
+import io.gossip.spring.boot.internal.source.EmergencyFile;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import java.util.Map;
 import java.util.concurrent.ThreadLocalRandom;
@@ -19,13 +19,16 @@ public final class RoutingConfiguration {
 
     @Bean
     BalancedServices gossipBalancedServices(
-            GossipProperties properties, GossipNode node, SpareLists spare, ObjectProvider<CatalogView> members) {
+            GossipProperties properties,
+            GossipNode node,
+            EmergencyFile emergency,
+            ObjectProvider<CatalogView> members) {
         FellowInstances fellows = new FellowInstances(node.catalog(), node.serf()::self);
         return new BalancedServices(
                 properties.loadbalancer(),
                 members.getIfAvailable(() -> new CatalogView(node.catalog()))::instances,
                 // The catalog is not to be trusted in an emergency.
-                () -> spare.current().replacing().isEmpty() ? fellows.get() : Map.of(),
+                () -> emergency.lists().isEmpty() ? fellows.get() : Map.of(),
                 System::nanoTime,
                 () -> ThreadLocalRandom.current().nextDouble());
     }

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.discovery.ServiceInstance;
 import io.gossip.spring.boot.LoggedWarnings;
-import io.gossip.spring.boot.internal.SpareLists;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.URI;
@@ -32,7 +31,6 @@ class RemoteListsTest implements Exporters {
 
     private final Map<String, Download> answers = new HashMap<>();
     private final List<String> asked = new ArrayList<>();
-    private final SpareLists lists = new SpareLists();
     private List<InetAddress> addressesOfB = List.of();
     private final Queue<Runnable> jobs = new ArrayDeque<>();
     private Runnable whileAIsAsked = () -> {};
@@ -40,7 +38,7 @@ class RemoteListsTest implements Exporters {
 
     private final RemoteExport export =
             new RemoteExport(List.of(URI.create("https://a"), URI.create("https://b")), this, jobs::add, () -> nanos);
-    private final RemoteLists remote = new RemoteLists(export, lists, () -> nanos);
+    private final RemoteLists remote = new RemoteLists(export, () -> nanos);
 
     @Test
     void followsOneAgentAndChangesToAnotherInTheSamePoll() {
@@ -146,14 +144,14 @@ class RemoteListsTest implements Exporters {
                  'a)+T(x':[{'host':'h','port':80}], 'empty':[]}}"""), true));
         poll();
 
-        assertThat(lists.current().remote()).containsOnlyKeys("billing");
-        assertThat(lists.current().remote().get("billing").get(0).metadata()).isEqualTo(Map.of("weight", "2"));
+        assertThat(remote.lists()).containsOnlyKeys("billing");
+        assertThat(remote.lists().get("billing").get(0).metadata()).isEqualTo(Map.of("weight", "2"));
     }
 
     @Test
     void anUnchangedAnswerTellsNoListener() {
         AtomicInteger changes = new AtomicInteger();
-        lists.onChange(changes::incrementAndGet);
+        remote.onChange(changes::incrementAndGet);
 
         for (int i = 0; i < 3; i++) {
             answers.put("a", whole("1"));
@@ -208,7 +206,7 @@ class RemoteListsTest implements Exporters {
         for (remote.poll(export); !jobs.isEmpty(); remote.poll(export)) {
             jobs.remove().run();
         }
-        return lists.current().remote().getOrDefault("billing", List.of()).stream()
+        return remote.lists().getOrDefault("billing", List.of()).stream()
                 .map(ServiceInstance::instanceId)
                 .toList();
     }
