@@ -197,7 +197,7 @@ final class RoutingPolicy extends LoadBalancer {
             this.chooser = choosers.computeIfAbsent(service, first -> {
                 service.startMovingCalls();
                 return new Chooser(
-                        service, Chooser.roundRobin(), service.settings().useWeights());
+                        service, Chooser.roundRobin(), false);
             });
             this.instances = List.copyOf(addresses.keySet());
             addresses.forEach((instance, address) -> byInstance.put(instance, connectionTo.apply(address)));

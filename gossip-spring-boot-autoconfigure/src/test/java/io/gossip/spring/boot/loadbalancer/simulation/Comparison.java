@@ -17,13 +17,20 @@ record Comparison(
     /** A caller needs about five calls to find a sick instance, and some more to notice its recovery. */
     private static final int CALLS_WORTH_LEARNING = 50;
 
-    /** Percentages of the calls. */
-    record Shares(double lost, double avoidable) {
+    /**
+     * What happened to the calls.
+     *
+     * @param lost a percentage
+     * @param avoidable a percentage
+     * @param tail the 99th percentile of the seconds that the successful ones took
+     */
+    record Shares(double lost, double avoidable, double tail) {
 
         static Shares of(List<Call> calls) {
             return new Shares(
                     100.0 * Traffic.lost(calls) / calls.size(),
-                    100.0 * calls.stream().filter(Call::avoidable).count() / calls.size());
+                    100.0 * calls.stream().filter(Call::avoidable).count() / calls.size(),
+ Traffic.percentile99(calls.stream().filter(Call::good).toList()));
         }
     }
 
@@ -46,6 +53,16 @@ record Comparison(
         return ours.lost - roundRobin.lost > 2 + 3 * Math.sqrt(2 * 100 * roundRobin.lost / calls);
     }
 
+    /** The 99th percentile as a multiple of that with round robin. */
+    double tailRatio() {
+        return ours.tail > 0 && roundRobin.tail > 0 ? ours.tail / roundRobin.tail : 1;
+    }
+
+    /** By a quarter. Saving calls excuses that, because a call that round robin loses has no latency to compare. */
+    boolean isSlower() {
+        return tailRatio() > 1.25 && ours.lost > roundRobin.lost - 1;
+    }
+
     boolean missesMostOfTheGain() {
         return avoidingPays && ours.avoidable > roundRobin.avoidable / 2;
     }
@@ -55,13 +72,15 @@ record Comparison(
         return String.format(
                 Locale.ROOT,
                 "%n%nSeed %d over %s loses %.1f %% of its calls, and round robin %.1f %%. "
-                        + "Sick instances get %.1f %%, and %.1f %% with round robin:%n%s",
+                        + "Sick instances get %.1f %%, and %.1f %% with round robin. "
+ + "The 99th percentile is %.2f times that of round robin:%n%s",
                 seed,
                 grpc ? "gRPC" : "HTTP",
                 ours.lost,
                 roundRobin.lost,
                 ours.avoidable,
                 roundRobin.avoidable,
+                tailRatio(),
                 new RandomService(seed, grpc, RoundRobin::new));
     }
 }

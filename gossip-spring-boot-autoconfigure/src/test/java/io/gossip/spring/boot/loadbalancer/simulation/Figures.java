@@ -18,11 +18,15 @@ import java.util.function.ToDoubleFunction;
  * @param plain the percentage of calls that round robin loses, which shows whether the services are still the same
  * @param lost the percentage that the starter loses
  * @param avoidable the percentage that it sends to sick instances, in the services where avoiding them pays
+ * @param tail the 99th percentile of the latency as a percentage of that with round robin; a geometric mean
  */
-record Figures(String kind, double plain, double lost, double avoidable) {
+record Figures(String kind, double plain, double lost, double avoidable, double tail) {
 
     /** In points. A change of the chance alone moves the figures by less. */
     private static final double CLEARLY = 0.75;
+
+    /** The same for the latency, in which a single service can differ tenfold. */
+    private static final double CLEARLY_SLOWER = 3;
 
     static Map<String, Figures> byKind(List<Comparison> services) {
         Map<String, List<Comparison>> groups = new TreeMap<>(Map.of("all", services));
@@ -38,7 +42,8 @@ record Figures(String kind, double plain, double lost, double avoidable) {
                         average(group, any -> any.ours().lost()),
                         average(
                                 group.stream().filter(Comparison::avoidingPays).toList(),
-                                any -> any.ours().avoidable()))));
+                                any -> any.ours().avoidable()),
+ 100 * Math.exp(average(group, any -> Math.log(any.tailRatio()))))));
         return figures;
     }
 
@@ -52,7 +57,8 @@ record Figures(String kind, double plain, double lost, double avoidable) {
                             cells[0],
                             Double.parseDouble(cells[1]),
                             Double.parseDouble(cells[2]),
-                            Double.parseDouble(cells[3])))
+                            Double.parseDouble(cells[3]),
+ Double.parseDouble(cells[4])))
                     .toList();
         }
     }
@@ -66,11 +72,11 @@ record Figures(String kind, double plain, double lost, double avoidable) {
     }
 
     boolean isClearlyWorseThan(Figures other) {
-        return lost > other.lost + CLEARLY || avoidable > other.avoidable + CLEARLY;
+        return lost > other.lost + CLEARLY || avoidable > other.avoidable + CLEARLY || tail > other.tail + CLEARLY_SLOWER;
     }
 
     @Override
     public String toString() {
-        return String.format(Locale.ROOT, "%-32s  %6.2f  %6.2f  %6.2f", kind, plain, lost, avoidable);
+        return String.format(Locale.ROOT, "%-32s  %6.2f  %6.2f  %6.2f  %6.2f", kind, plain, lost, avoidable, tail);
     }
 }

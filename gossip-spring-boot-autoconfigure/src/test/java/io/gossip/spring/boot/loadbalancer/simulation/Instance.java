@@ -60,6 +60,8 @@ final class Instance {
     /** Divides its capacity and multiplies the time of its calls. */
     double slowdown = 1;
 
+    Speed speed = Speed.USUAL;
+
     /** So many further calls take {@link #coldSeconds} longer. */
     int coldCalls;
 
@@ -99,7 +101,7 @@ final class Instance {
         if (refuses) {
             return new Answer(502, REFUSAL_SECONDS);
         }
-        double rate = capacity / slowdown;
+        double rate = capacity * speed.average / slowdown;
         if (now - lastCall > coolsAfter) {
             coldCalls = callsAfterRest;
         }
@@ -117,8 +119,12 @@ final class Instance {
         }
         double cold = coldCalls > 0 && coldCalls-- > 0 ? coldSeconds : 0;
         double stalls = stallSeconds > 0 ? Math.max(0, stallSeconds - (now + 2 * number) % 6) : 0;
-        double work = kind.seconds() * slowdown + addedSeconds + cold + stalls;
-        return new Answer(kind.status(), (overload == Overload.WORKERS ? waitForWorker(work, now) : waits) + work);
+        double begin = now + (overload == Overload.WORKERS ? waitForWorker(now) : waits);
+        double work = speed.durationOf(kind.seconds() * slowdown, begin) + addedSeconds + cold + stalls;
+        if (overload == Overload.WORKERS) {
+            occupyWorker(begin, work, now);
+        }
+        return new Answer(kind.status(), begin - now + work);
     }
 
     private boolean takeQuota(double now) {
@@ -129,18 +135,23 @@ final class Instance {
         return usedQuota <= capacity * length;
     }
 
+    private boolean allWorkersHaveACall() {
+        return workersFreeAt.size() >= Math.ceil(capacity * usualSeconds);
+    }
+
+    private double waitForWorker(double now) {
+        return allWorkersHaveACall() ? Math.max(0, workersFreeAt.element() - now) : 0;
+    }
+
     /** A worker gives up a call, and the queue drops one, after three timeouts. */
-    private double waitForWorker(double work, double now) {
+    private void occupyWorker(double begin, double work, double now) {
         double longest = 3 * traffic.timeout;
-        boolean allBusy = workersFreeAt.size() >= Math.ceil(capacity * usualSeconds);
-        double waits = allBusy ? Math.max(0, workersFreeAt.element() - now) : 0;
-        if (waits < longest) {
-            if (allBusy) {
+        if (begin - now < longest) {
+            if (allWorkersHaveACall()) {
                 workersFreeAt.remove();
             }
-            workersFreeAt.add(now + waits + Math.min(work, longest));
+            workersFreeAt.add(begin + Math.min(work, longest));
         }
-        return waits;
     }
 
     /** Whether it has a fault that no caller could mistake for anything else. */

@@ -91,6 +91,12 @@ final class RandomService {
             case 1 -> planSpikes();
             default -> {}
         }
+        switch (random.nextInt(6)) {
+            case 0 -> planUnequalSpeeds();
+            case 1 -> planDrops("pauses", 0, Math.max(0.2, 4 * latency), seconds / 12);
+            case 2 -> planDrops("noisy neighbours", 0.5, seconds / 24, seconds / 5);
+            default -> {}
+        }
     }
 
     List<Traffic.Call> run() {
@@ -359,6 +365,19 @@ final class RandomService {
         say("Until %.0f s, there are half as many calls.", time);
     }
 
+    private void planUnequalSpeeds() {
+        double spread = oneOf(0.2, 0.5);
+        traffic.listed().forEach(any -> any.speed = Speed.constant(random.nextDouble(1 - spread, 1 + spread)));
+        is("unequal speeds");
+        say("The speeds of the instances differ from the usual one by up to %.0f %%.", 100 * spread);
+    }
+
+    private void planDrops(String kind, double speed, double length, double meanGap) {
+        traffic.listed().forEach(any -> any.speed = Speed.withDrops(speed, length, meanGap, seconds, random));
+        is(kind);
+        say("About every %.0f s, each instance works at %.0f %% of its speed for %.1f s.", meanGap, 100 * speed, length);
+    }
+
     private Instance startLike(Instance old, double warmUp) {
         Instance instance = traffic.startInstance();
         instance.zone = old.zone;
@@ -367,6 +386,7 @@ final class RandomService {
         instance.burst = old.burst;
         instance.overload = old.overload;
         instance.usualSeconds = old.usualSeconds;
+        instance.speed = old.speed;
         instance.coldCalls = 60;
         instance.coldSeconds = Math.max(0.3, 12 * latency);
         List<Integer> steps = warmUp > 0 ? List.of(10, 25, 50, 75, 100) : List.of();

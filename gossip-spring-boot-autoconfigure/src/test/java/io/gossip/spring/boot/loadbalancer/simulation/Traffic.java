@@ -271,6 +271,12 @@ final class Traffic {
         return calls.stream().filter(call -> !call.good).count();
     }
 
+    /** Of the time that the calls take; 0 if there is none. */
+    static double percentile99(List<Call> calls) {
+        double[] sorted = calls.stream().mapToDouble(Call::seconds).sorted().toArray();
+        return sorted.length == 0 ? 0 : sorted[(int) (0.99 * sorted.length)];
+    }
+
     private void publish() {
         announcing = false;
         members = listed.stream().map(any -> any.listing("inventory")).toList();

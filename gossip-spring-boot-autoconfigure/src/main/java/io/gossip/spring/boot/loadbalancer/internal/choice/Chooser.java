@@ -1,5 +1,6 @@
 package io.gossip.spring.boot.loadbalancer.internal.choice;
 
+import io.gossip.spring.boot.loadbalancer.internal.sickness.Judge;
 import static java.util.function.Predicate.not;
 
 import io.gossip.discovery.internal.Rendezvous;
@@ -33,12 +34,12 @@ import org.springframework.util.function.SingletonSupplier;
  *   <li>A call with a key goes to the {@linkplain Keys owner} of the key. It takes no turn and is not moved, because each caller has
  *       its own opinion of which instances are sick.
  *   <li>Other calls take {@link Turns}. If the load of zones is bounded, the zones take {@linkplain ZoneTurns turns} first. An
- *       instance passes if the call's {@link Ranking} overrules it.
+ *       instance passes if the call's {@link Ranking} overrules it. Another one stands in for it if that one has
+ *       {@linkplain Judge#isLessBusy fewer open calls}, so calls that do not overlap take strict turns.
  *   <li>If the judge objects to the instance whose turn it is, the call is {@linkplain Moves moved}.
  * </ol>
  *
- * <p>The choice does not depend on latency or on the number of open calls, because an instance that fails quickly would
- * then look best. A sticky session moves away from an unhealthy instance, but stays with a failing or slow one.
+ * <p>A sticky session moves away from an unhealthy instance, but stays with a failing or slow one.
  */
 public final class Chooser {
 
@@ -76,13 +77,17 @@ public final class Chooser {
 
     /**
      * @param counter returns the number of the next turn
-     * @param weights whether the weights of instances count
+     * @param repeats whether the lists repeat each instance according to its weight, as Spring Cloud's weighted ones do.
+     *     The shares are then unknown, so no instance stands in.
      */
-    public Chooser(BalancedService service, IntSupplier counter, boolean weights) {
-        Function<IntSupplier, Turns> newTurns = any -> new Turns(any, service.judge()::order, weights);
+    public Chooser(BalancedService service, IntSupplier counter, boolean repeats) {
+        Judge<InstanceAddress> judge = service.judge();
+        boolean weights = service.settings().useWeights() && !repeats;
+        Function<IntSupplier, Turns> newTurns = any -> new Turns(any, judge::order, weights,
+                (other, turn) -> !repeats && judge.isLessBusy(InstanceAddress.of(other), InstanceAddress.of(turn)));
         this.service = service;
         this.turns = newTurns.apply(counter);
-        this.moves = new Moves(service, newTurns.apply(new AtomicInteger()::getAndIncrement));
+        this.moves = new Moves(service, new Turns(new AtomicInteger()::getAndIncrement, judge::order, weights, (other, turn) -> false));
         this.zoneTurns = SingletonSupplier.of(() -> new ZoneTurns(
                 service.zones(),
                 () -> newTurns.apply(new AtomicInteger(counter.getAsInt())::getAndIncrement),

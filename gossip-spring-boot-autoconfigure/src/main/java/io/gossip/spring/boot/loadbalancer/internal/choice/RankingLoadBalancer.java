@@ -88,8 +88,7 @@ public final class RankingLoadBalancer implements ReactorServiceInstanceLoadBala
                         .notRouted("Spring Cloud's " + supplier
                                 + " narrows the list of instances first. Remove it, for instance from"
                                 + " spring.cloud.loadbalancer.configurations"));
-        // Spring Cloud's weighted lists already repeat each instance according to its weight.
-        return new Chooser(service, counter, service.settings().useWeights() && !suppliers.isWeighted());
+        return new Chooser(service, counter, suppliers.isWeighted());
     }
 
     Chooser chooser() {

@@ -1,5 +1,6 @@
 package io.gossip.spring.boot.loadbalancer.internal.choice;
 
+import java.util.function.BiPredicate;
 import io.gossip.spring.boot.internal.SelfReport;
 import io.gossip.spring.boot.loadbalancer.internal.ListCache;
 import java.util.List;
@@ -12,6 +13,9 @@ import org.springframework.cloud.client.ServiceInstance;
 
 /**
  * Gives each instance of a list its turn. One with a smaller share than the others passes in some rounds. Takes no lock.
+ *
+ * <p>For each turn, one other instance with the same share may stand in. It is a different one in each round, and it
+ * keeps its own turn. So equal instances get at most twice their share, however quickly they answer.
  */
 final class Turns {
 
@@ -21,6 +25,7 @@ final class Turns {
     private final IntSupplier counter;
     private final IntSupplier orders;
     private final boolean weights;
+    private final BiPredicate<ServiceInstance, ServiceInstance> standsIn;
     private final ToDoubleFunction<ServiceInstance> share;
 
     /** No share is larger, so an instance with this one need not be compared with the others. */
@@ -34,11 +39,13 @@ final class Turns {
      * @param counter returns the number of the next turn; consecutive numbers make a round robin
      * @param orders returns another random number whenever the order should change
      * @param weights whether weights count, and not just warm-ups
+     * @param standsIn whether its first instance should take the turn of the second
      */
-    Turns(IntSupplier counter, IntSupplier orders, boolean weights) {
+    Turns(IntSupplier counter, IntSupplier orders, boolean weights, BiPredicate<ServiceInstance, ServiceInstance> standsIn) {
         this.counter = counter;
         this.orders = orders;
         this.weights = weights;
+        this.standsIn = standsIn;
         this.share =
                 weights ? any -> (double) SelfReport.weightOf(any) * SelfReport.warmthOf(any) : SelfReport::warmthOf;
         this.fullShare = weights ? Double.POSITIVE_INFINITY : SelfReport.NONE.warmth();
@@ -58,7 +65,10 @@ final class Turns {
             int place = place(turn % size, size);
             ServiceInstance instance = instances.get(place);
             if (takesPart(instance, instances, turn / size, place) && accepts.test(instance)) {
-                return instance;
+                ServiceInstance other = instances.get((place + 1 + turn / size % (size - 1)) % size);
+                return standsIn.test(other, instance) && shareOf(other) == shareOf(instance) && accepts.test(other)
+                        ? other
+                        : instance;
             }
         }
         return null;

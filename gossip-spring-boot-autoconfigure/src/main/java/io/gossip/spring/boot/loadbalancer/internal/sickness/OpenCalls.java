@@ -14,9 +14,14 @@ final class OpenCalls {
     private final Map<Integer, OpenCall> onTime = new LinkedHashMap<>();
     private final Map<Integer, OpenCall> late = new LinkedHashMap<>();
 
+    /** An id that is in use ends its earlier call, of which nothing more will be heard. */
     void start(int id, CalledInstance instance, long now) {
-        onTime.remove(id);
+        OpenCall earlier = onTime.remove(id);
+        if (earlier != null) {
+            earlier.instance.workload.ended(false, false);
+        }
         onTime.put(id, new OpenCall(id, instance, now, false));
+        instance.workload.started();
     }
 
     @Nullable

@@ -1,0 +1,114 @@
+package io.gossip.spring.boot.loadbalancer.simulation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.gossip.spring.boot.loadbalancer.simulation.Instance.Overload;
+import io.gossip.spring.boot.loadbalancer.simulation.Traffic.Kind;
+import java.util.Locale;
+import java.util.SplittableRandom;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/**
+ * The 99th percentile of the latency while no instance is sick. Six instances have four workers each, and a call takes
+ * 50 ms on average. The load is a percentage of what all instances can do together. The property {@code latency.seed}
+ * chooses other calls.
+ */
+@ExtendWith(QuietLog.class)
+@Tag("slow")
+class TailLatencyTest {
+
+    enum Machines {
+        EQUAL,
+        /** Their speeds range from 0.8 to 1.2. */
+        UNEQUAL,
+        /** Each stops for 200 ms about every 10 s. */
+        PAUSING,
+        /** Each runs at half speed for 5 s about twice a minute. */
+        WITH_NOISY_NEIGHBOURS;
+
+        Speed speedOf(Instance instance, SplittableRandom random) {
+            return switch (this) {
+                case EQUAL -> Speed.USUAL;
+                case UNEQUAL -> Speed.constant(0.8 + 0.4 * instance.number / (INSTANCES - 1));
+                case PAUSING -> Speed.withDrops(0, 0.2, 10, WARM_UP_SECONDS + SECONDS, random);
+                case WITH_NOISY_NEIGHBOURS -> Speed.withDrops(0.5, 5, 25, WARM_UP_SECONDS + SECONDS, random);
+            };
+        }
+    }
+
+    private static final int INSTANCES = 6;
+    private static final int WORKERS = 4;
+    private static final double WORK_SECONDS = 0.05;
+    private static final double WARM_UP_SECONDS = 20;
+    private static final double SECONDS = 240;
+    private static final long SEED = Long.getLong("latency.seed", 1);
+
+    static Stream<Arguments> fewCallersOfUnevenMachines() {
+        return situations().filter(any -> !isNearRoundRobin(any));
+    }
+
+    static Stream<Arguments> manyCallersOrEqualMachines() {
+        return situations().filter(TailLatencyTest::isNearRoundRobin);
+    }
+
+    @ParameterizedTest(name = "{0}, {1} % load, {2} callers")
+    @MethodSource("fewCallersOfUnevenMachines")
+    void isAtMostAQuarterAboveThatOfAProxy(Machines machines, int load, int callers) {
+        assertAtMost(1.25, new LeastConnProxy(), machines, load, callers);
+    }
+
+    @ParameterizedTest(name = "{0}, {1} % load, {2} callers")
+    @MethodSource("manyCallersOrEqualMachines")
+    void isAtMostFivePercentAboveThatOfRoundRobin(Machines machines, int load, int callers) {
+        assertAtMost(1.05, RoundRobin::new, machines, load, callers);
+    }
+
+    private static Stream<Arguments> situations() {
+        return Stream.of(Machines.values())
+                .flatMap(machines -> Stream.of(70, 90)
+                        .flatMap(load -> Stream.of(1, 3, 20).map(callers -> Arguments.of(machines, load, callers))));
+    }
+
+    private static boolean isNearRoundRobin(Arguments situation) {
+        return situation.get()[0] == Machines.EQUAL || situation.get()[2].equals(20);
+    }
+
+    private static void assertAtMost(double factor, Caller.Factory other, Machines machines, int load, int callers) {
+        double theirs = percentile99(other, machines, load, callers, SEED);
+        double http = percentile99(HttpCaller::new, machines, load, callers, SEED);
+        double grpc = percentile99(GrpcCaller::new, machines, load, callers, SEED);
+        System.out.printf(
+                Locale.ROOT,
+                "%s, %d %% load, %d callers: %.0f ms by HTTP and %.0f ms by gRPC, against %.0f ms%n",
+                machines,
+                load,
+                callers,
+                1000 * http,
+                1000 * grpc,
+                1000 * theirs);
+
+        assertThat(http / theirs).as("HTTP").isLessThanOrEqualTo(factor);
+        assertThat(grpc / theirs).as("gRPC").isLessThanOrEqualTo(factor);
+    }
+
+    static double percentile99(Caller.Factory balancers, Machines machines, int load, int callers, long seed) {
+        Traffic traffic = new Traffic(seed, INSTANCES).limit(WORKERS / WORK_SECONDS, Overload.WORKERS);
+        traffic.balancers = balancers;
+        traffic.regular = false;
+        traffic.timeout = 5;
+        traffic.kinds = call -> new Kind(WORK_SECONDS * Math.exp(0.5 * traffic.random.nextGaussian() - 0.125), 200);
+        double capacity = 0;
+        for (Instance instance : traffic.instances) {
+            instance.usualSeconds = WORK_SECONDS;
+            instance.speed = machines.speedOf(instance, traffic.random);
+            capacity += instance.capacity * instance.speed.average;
+        }
+        traffic.callers(callers, capacity * load / 100).run(WARM_UP_SECONDS);
+        return Traffic.percentile99(traffic.run(SECONDS));
+    }
+}
