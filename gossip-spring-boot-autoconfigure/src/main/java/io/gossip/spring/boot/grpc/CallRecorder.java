@@ -2,7 +2,6 @@ package io.gossip.spring.boot.grpc;
 
 import io.gossip.spring.boot.internal.Outcome;
 import io.gossip.spring.boot.loadbalancer.internal.BalancedService;
-import io.gossip.spring.boot.loadbalancer.internal.InstanceAddress;
 import io.grpc.Attributes;
 import io.grpc.ClientStreamTracer;
 import io.grpc.Metadata;
@@ -45,15 +44,14 @@ final class CallRecorder extends ClientStreamTracer.Factory {
         }
         onCall.accept(headers);
         service.called(instance, hasKey);
-        // A key whose calls fail or are slow would do so at any instance, so it must not speak against its owner.
-        return hasKey || !service.settings().learnFromCalls() ? new ClientStreamTracer() {} : new Attempt();
+        return service.settings().learnFromCalls() ? new Attempt() : new ClientStreamTracer() {};
     }
 
     private final class Attempt extends ClientStreamTracer {
 
         @Override
         public void streamCreated(Attributes transport, Metadata headers) {
-            service.judge().started(InstanceAddress.of(instance), this);
+            service.started(instance, this, hasKey);
         }
 
         /** A stream of answers may last for hours, so it has succeeded once it has begun. A single answer can still break off. */

@@ -21,10 +21,27 @@ final class ChannelCustomizer<T extends ManagedChannelBuilder<T>> implements Grp
 
     private static final String ROUND_ROBIN = "round_robin";
 
-    /** Spring gRPC 1.0, for Spring Boot 4.0, has other properties than its successors. It applies them in a customizer of the order 0. */
-    private static final boolean VERSION_1_0 = ClassUtils.isPresent(
-            "org.springframework.boot.grpc.client.autoconfigure.ClientPropertiesChannelBuilderCustomizer",
-            ChannelCustomizer.class.getClassLoader());
+    /**
+     * How a version of Spring gRPC names its properties, and applies them.
+     *
+     * @param order that of the customizer that applies them
+     * @param inheritsAddress whether a name without an entry gets the address of the default channel
+     */
+    private record Version(
+            int order, String defaults, String named, String address, String policy, boolean inheritsAddress) {}
+
+    /** Spring gRPC 1.0, for Spring Boot 4.0, differs from its successors. */
+    private static final Version VERSION = ClassUtils.isPresent(
+                    "org.springframework.boot.grpc.client.autoconfigure.ClientPropertiesChannelBuilderCustomizer",
+                    ChannelCustomizer.class.getClassLoader())
+            ? new Version(0, "default-channel.", "channels.", "address", "default-load-balancing-policy", true)
+            : new Version(
+                    HIGHEST_PRECEDENCE,
+                    "channel.default.",
+                    "channel.",
+                    "target",
+                    "default.load-balancing-policy",
+                    false);
 
     private final GossipNameResolverProvider provider;
     private final Environment environment;
@@ -37,7 +54,7 @@ final class ChannelCustomizer<T extends ManagedChannelBuilder<T>> implements Grp
     /** Directly after Spring's properties, so that a policy which the application sets in a customizer of its own stays. */
     @Override
     public int getOrder() {
-        return VERSION_1_0 ? 0 : HIGHEST_PRECEDENCE;
+        return VERSION.order;
     }
 
     /** A target is either the name of a channel in the properties, or an address, which gets the settings of the default channel. */
@@ -45,17 +62,15 @@ final class ChannelCustomizer<T extends ManagedChannelBuilder<T>> implements Grp
     public void customize(String target, T channel) {
         channel.setNameResolverArg(GossipNameResolverProvider.OWNER, provider);
         String resolved = environment.resolvePlaceholders(target);
-        String defaults = VERSION_1_0 ? "default-channel." : "channel.default.";
-        String named = resolved.contains(":") || target.equals("default")
-                ? defaults
-                : (VERSION_1_0 ? "channels." : "channel.") + target + ".";
-        if (VERSION_1_0 && setting(named + "address", "").isEmpty()) {
-            named = defaults; // there, a name without an entry gets the default channel's address too
-        }
-        String address = resolved.contains(":") ? resolved : setting(named + (VERSION_1_0 ? "address" : "target"), "");
-        String policy = setting(
-                named + (VERSION_1_0 ? "default-load-balancing-policy" : "default.load-balancing-policy"), ROUND_ROBIN);
-        if (GossipNameResolverProvider.resolves(address) && policy.equals(ROUND_ROBIN)) {
+        String named = VERSION.named + target + ".";
+        boolean isDefault = resolved.contains(":")
+                || target.equals("default")
+                || (VERSION.inheritsAddress
+                        && setting(named + VERSION.address, "").isEmpty());
+        String prefix = isDefault ? VERSION.defaults : named;
+        String address = resolved.contains(":") ? resolved : setting(prefix + VERSION.address, "");
+        if (GossipNameResolverProvider.resolves(address)
+                && setting(prefix + VERSION.policy, ROUND_ROBIN).equals(ROUND_ROBIN)) {
             channel.defaultLoadBalancingPolicy(RoutingPolicy.NAME);
         }
     }

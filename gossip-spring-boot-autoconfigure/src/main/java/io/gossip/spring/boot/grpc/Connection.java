@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class Connection extends ForwardingLoadBalancerHelper {
 
-    /** The best first. */
+    /** The best first. An instance is unreachable if its stage is worse than {@link #SLOW}. */
     enum Stage {
         READY,
 
@@ -32,12 +32,11 @@ final class Connection extends ForwardingLoadBalancerHelper {
         OVERDUE,
 
         /** It is refused, the certificate is wrong, or gRPC's health check fails. */
-        FAILED;
-
-        boolean isUnreachable() {
-            return this == OVERDUE || this == FAILED;
-        }
+        FAILED
     }
+
+    /** What is known of a connection at one moment. */
+    record State(Stage stage, SubchannelPicker picker) {}
 
     /** As long as gRPC's {@code pick_first} waits for one address before it tries the next (RFC 8305). */
     private static final long OPENING_MILLIS = 250;
@@ -65,12 +64,8 @@ final class Connection extends ForwardingLoadBalancerHelper {
         policy.acceptResolvedAddresses(address);
     }
 
-    Stage stage() {
-        return stage;
-    }
-
-    SubchannelPicker picker() {
-        return picker;
+    State state() {
+        return new State(stage, picker);
     }
 
     @Override

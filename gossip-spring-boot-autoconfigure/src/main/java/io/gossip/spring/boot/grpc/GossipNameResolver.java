@@ -6,6 +6,8 @@ import io.gossip.spring.boot.discovery.GossipServiceInstance;
 import io.gossip.spring.boot.internal.SelfReport;
 import io.gossip.spring.boot.loadbalancer.internal.BalancedService;
 import io.gossip.spring.boot.loadbalancer.internal.Failover;
+import io.gossip.spring.boot.loadbalancer.internal.Failover.Verdict;
+import io.gossip.spring.boot.loadbalancer.internal.Keys;
 import io.grpc.Attributes;
 import io.grpc.EquivalentAddressGroup;
 import io.grpc.NameResolver;
@@ -17,6 +19,7 @@ import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.net.UnknownHostException;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -26,6 +29,7 @@ import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.cloud.client.ServiceInstance;
 import org.springframework.cloud.client.discovery.DiscoveryClient;
@@ -65,21 +69,19 @@ final class GossipNameResolver extends NameResolver {
     /**
      * The result of a lookup.
      *
-     * @param addresses the addresses of the instances that can be called, or why there are none
+     * @param addresses the addresses of the instances that can be called
+     * @param why why there are none, if so
      * @param instances the instances that offer gRPC, whether or not their hosts can be resolved
      * @param certain false if the instances could not be looked up
      */
     private record Resolution(
-            StatusOr<Map<ServiceInstance, EquivalentAddressGroup>> addresses,
+            Map<ServiceInstance, EquivalentAddressGroup> addresses,
+            Status why,
             List<ServiceInstance> instances,
             boolean certain) {
 
         static Resolution none(String why, @Nullable Throwable cause) {
-            return new Resolution(unavailable(why, cause), List.of(), cause == null);
-        }
-
-        Map<ServiceInstance, EquivalentAddressGroup> resolved() {
-            return addresses.hasValue() ? addresses.getValue() : Map.of();
+            return new Resolution(Map.of(), unavailable(why, cause), List.of(), cause == null);
         }
 
         boolean withdrawsAnyOf(List<ServiceInstance> others) {
@@ -88,7 +90,7 @@ final class GossipNameResolver extends NameResolver {
 
         private static Set<String> endpoints(List<ServiceInstance> instances) {
             return instances.stream()
-                    .map(instance -> instance.getHost() + ":" + port(instance.getMetadata()))
+                    .map(instance -> instance.getHost() + ":" + port(instance))
                     .collect(Collectors.toSet());
         }
     }
@@ -105,7 +107,7 @@ final class GossipNameResolver extends NameResolver {
     private long asked;
     private long answered;
 
-    /** The addresses that gRPC was last given, or the reason why there are none; null if it needs an answer. */
+    /** What gRPC was last given, or the reason why there are none; null if it needs an answer. */
     private @Nullable Object reported;
 
     /** The instances behind the addresses that gRPC has. */
@@ -115,7 +117,7 @@ final class GossipNameResolver extends NameResolver {
     private @Nullable Map<ServiceInstance, EquivalentAddressGroup> fallback;
 
     private boolean hasOurPolicy;
-    private boolean failsOver;
+    private boolean wasAway;
 
     /**
      * Creates a resolver without resolving anything.
@@ -178,7 +180,7 @@ final class GossipNameResolver extends NameResolver {
         Failover failover = service.failover();
         blocking.execute(() -> {
             Resolution own = lookUp(service.name().called());
-            if (failover == null || !usable(own.resolved()).isEmpty()) {
+            if (!failsOver(own.addresses.keySet(), null)) {
                 channel.execute(() -> answer(question, own, null));
             }
             if (failover != null) {
@@ -196,17 +198,17 @@ final class GossipNameResolver extends NameResolver {
         }
         answered = question;
         if (other != null && (other.certain || fallback == null)) {
-            fallback = other.resolved();
+            fallback = other.addresses;
         }
-        if (own.addresses.hasValue() || (own.certain && fallback != null && !fallback.isEmpty())) {
-            give(listener, own.resolved());
+        if (!own.addresses.isEmpty() || (own.certain && fallback != null && !fallback.isEmpty())) {
+            give(listener, own.addresses);
             return;
         }
         if (own.withdrawsAnyOf(given)) {
             given = List.of();
             report(listener, StatusOr.fromValue(List.of(NOWHERE)), Attributes.EMPTY);
         }
-        Status why = own.addresses.getStatus();
+        Status why = own.why;
         // If only a change of this service can help, the reason is not repeated: gRPC logs a warning each time.
         String lasting = why.getCause() == null ? why.getDescription() : null;
         if (lasting == null || !lasting.equals(reported)) {
@@ -215,33 +217,41 @@ final class GossipNameResolver extends NameResolver {
         reported = lasting;
     }
 
-    /** Does not repeat the same addresses to other policies, because gRPC's outlier detection then forgets what it has counted. */
+    /** Repeats no answer. Our policy would build its pickers again, and gRPC's outlier detection would forget what it has counted. */
     private void give(Listener2 listener, Map<ServiceInstance, EquivalentAddressGroup> own) {
         Map<ServiceInstance, EquivalentAddressGroup> far = Objects.requireNonNullElse(fallback, Map.of());
-        boolean away = own.isEmpty() || (usable(own).isEmpty() && !usable(far).isEmpty());
+        boolean away = failsOver(own.keySet(), far.keySet());
         Map<ServiceInstance, EquivalentAddressGroup> side = away ? far : own;
-        given = usable(side).isEmpty() ? List.copyOf(side.keySet()) : usable(side);
+        List<ServiceInstance> usable =
+                side.keySet().stream().filter(not(service::isDoubtful)).toList();
+        given = usable.isEmpty() ? List.copyOf(side.keySet()) : usable;
         List<EquivalentAddressGroup> addresses =
                 given.stream().map(side::get).distinct().toList();
-        if (hasOurPolicy || !addresses.equals(reported)) {
-            reported = addresses;
+        // Instances are equal whatever they report, so that is compared too.
+        List<?> reports = Stream.concat(own.keySet().stream(), far.keySet().stream())
+                .map(Keys::candidateOf)
+                .toList();
+        Object answer = hasOurPolicy ? Arrays.asList(own, fallback, reports) : addresses;
+        if (!answer.equals(reported)) {
+            reported = answer;
             Listing listing = new Listing(service, own, fallback, () -> hasOurPolicy = true);
-            report(
-                    listener,
-                    StatusOr.fromValue(addresses),
-                    Attributes.newBuilder().set(Listing.KEY, listing).build());
+            Attributes attributes =
+                    Attributes.newBuilder().set(Listing.KEY, listing).build();
+            report(listener, StatusOr.fromValue(addresses), attributes);
         }
         if (!hasOurPolicy) {
             service.ineffective().notRouted("a channel has another load balancing policy than " + RoutingPolicy.NAME);
-            if (away != failsOver) {
-                failsOver = away;
+            if (away != wasAway) {
+                wasAway = away;
                 Objects.requireNonNull(service.failover()).log(away);
             }
         }
     }
 
-    private List<ServiceInstance> usable(Map<ServiceInstance, EquivalentAddressGroup> instances) {
-        return instances.keySet().stream().filter(not(service::isDoubtful)).toList();
+    /** A resolver knows nothing of connections, so it waits for none. */
+    private boolean failsOver(Set<ServiceInstance> own, @Nullable Set<ServiceInstance> others) {
+        Failover failover = service.failover();
+        return failover != null && failover.decide(own, others, any -> false) != Verdict.STAY;
     }
 
     private static void report(
@@ -271,59 +281,40 @@ final class GossipNameResolver extends NameResolver {
                             + "' is known. Check the name, and whether its instances are members of the same cluster",
                     null);
         }
-        List<ServiceInstance> open = all.stream()
-                .filter(instance -> !SelfReport.isHintedOnly(instance))
-                .toList();
-        if (open.isEmpty()) {
+        if (all.stream().allMatch(SelfReport::isHintedOnly)) {
             return Resolution.none("All instances of the service '" + service + "' take only calls with a hint", null);
         }
-        List<ServiceInstance> callable = open.stream()
-                .filter(instance -> port(instance.getMetadata()) > 0)
+        List<ServiceInstance> callable = all.stream()
+                .filter(instance -> !SelfReport.isHintedOnly(instance) && port(instance) > 0)
                 .toList();
-        return new Resolution(addresses(service, callable), callable, true);
-    }
-
-    private static StatusOr<Map<ServiceInstance, EquivalentAddressGroup>> addresses(
-            String service, List<ServiceInstance> callable) {
         Map<ServiceInstance, EquivalentAddressGroup> addresses = new LinkedHashMap<>();
         UnknownHostException unknownHost = null;
         for (ServiceInstance instance : callable) {
             try {
-                addresses.put(
-                        instance,
-                        new EquivalentAddressGroup(socketAddresses(instance.getHost(), port(instance.getMetadata()))));
+                addresses.put(instance, addressOf(instance));
             } catch (UnknownHostException unknown) {
                 unknownHost = unknown;
             }
         }
-        if (!addresses.isEmpty()) {
-            return StatusOr.fromValue(addresses);
-        }
-        return unknownHost != null
-                ? unavailable("No host of the service '" + service + "' can be resolved", unknownHost)
-                : unavailable(
-                        "No instance of the service '" + service + "' offers gRPC: the metadata " + PORT
-                                + " is missing",
-                        null);
+        String why = unknownHost != null
+                ? "No host of the service '" + service + "' can be resolved"
+                : "No instance of the service '" + service + "' offers gRPC: the metadata " + PORT + " is missing";
+        return new Resolution(addresses, unavailable(why, unknownHost), callable, true);
     }
 
-    private static <T> StatusOr<T> unavailable(String why, @Nullable Throwable cause) {
-        return StatusOr.fromStatus(Status.UNAVAILABLE.withDescription(why).withCause(cause));
+    private static Status unavailable(String why, @Nullable Throwable cause) {
+        return Status.UNAVAILABLE.withDescription(why).withCause(cause);
     }
 
-    private static List<SocketAddress> socketAddresses(String host, int port) throws UnknownHostException {
-        List<SocketAddress> addresses = new ArrayList<>(1);
-        for (InetAddress address : InetAddress.getAllByName(host)) {
-            addresses.add(new InetSocketAddress(address, port));
-        }
-        return addresses;
+    private static EquivalentAddressGroup addressOf(ServiceInstance instance) throws UnknownHostException {
+        return new EquivalentAddressGroup(Stream.of(InetAddress.getAllByName(instance.getHost()))
+                .<SocketAddress>map(address -> new InetSocketAddress(address, port(instance)))
+                .toList());
     }
 
     /** The gRPC port, or 0 if there is none. The key's case is ignored, because people type these tags by hand. */
-    private static int port(@Nullable Map<String, String> metadata) {
-        if (metadata == null) {
-            return 0;
-        }
+    private static int port(ServiceInstance instance) {
+        Map<String, String> metadata = Objects.requireNonNullElse(instance.getMetadata(), Map.of());
         for (Map.Entry<String, String> entry : metadata.entrySet()) {
             if (entry.getKey().equalsIgnoreCase(PORT)) {
                 try {

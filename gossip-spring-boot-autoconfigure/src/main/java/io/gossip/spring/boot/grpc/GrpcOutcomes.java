@@ -46,7 +46,7 @@ final class GrpcOutcomes implements ServerInterceptor {
         }
         RecordedCall<Q, A> recorded = new RecordedCall<>(call);
         try {
-            return new Listener<>(next.startCall(recorded, headers), recorded);
+            return recorded.watching(next.startCall(recorded, headers));
         } catch (RuntimeException e) {
             recorded.ended(Status.UNKNOWN);
             throw e;
@@ -74,34 +74,27 @@ final class GrpcOutcomes implements ServerInterceptor {
             ended = true;
             calls.record(of(status));
         }
-    }
 
-    /** gRPC answers an exception with {@code UNKNOWN}, without telling interceptors. */
-    private static final class Listener<Q> extends ForwardingServerCallListener.SimpleForwardingServerCallListener<Q> {
+        /** gRPC answers an exception with {@code UNKNOWN}, without telling interceptors. */
+        ServerCall.Listener<Q> watching(ServerCall.Listener<Q> listener) {
+            return new ForwardingServerCallListener.SimpleForwardingServerCallListener<>(listener) {
+                @Override
+                public void onMessage(Q message) {
+                    watch(() -> listener.onMessage(message));
+                }
 
-        private final RecordedCall<Q, ?> call;
-
-        Listener(ServerCall.Listener<Q> listener, RecordedCall<Q, ?> call) {
-            super(listener);
-            this.call = call;
+                @Override
+                public void onHalfClose() {
+                    watch(listener::onHalfClose);
+                }
+            };
         }
 
-        @Override
-        public void onMessage(Q message) {
+        private void watch(Runnable step) {
             try {
-                super.onMessage(message);
+                step.run();
             } catch (RuntimeException e) {
-                call.ended(Status.UNKNOWN);
-                throw e;
-            }
-        }
-
-        @Override
-        public void onHalfClose() {
-            try {
-                super.onHalfClose();
-            } catch (RuntimeException e) {
-                call.ended(Status.UNKNOWN);
+                ended(Status.UNKNOWN);
                 throw e;
             }
         }

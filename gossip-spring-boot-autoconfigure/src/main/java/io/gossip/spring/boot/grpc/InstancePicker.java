@@ -1,6 +1,7 @@
 package io.gossip.spring.boot.grpc;
 
 import io.gossip.spring.boot.grpc.Connection.Stage;
+import io.gossip.spring.boot.grpc.Connection.State;
 import io.gossip.spring.boot.loadbalancer.internal.BalancedService;
 import io.gossip.spring.boot.loadbalancer.internal.InstanceAddress;
 import io.gossip.spring.boot.loadbalancer.internal.Keys;
@@ -8,20 +9,26 @@ import io.gossip.spring.boot.loadbalancer.internal.Ranking;
 import io.gossip.spring.boot.loadbalancer.internal.choice.Chooser;
 import io.gossip.spring.boot.loadbalancer.internal.choice.Chooser.Call;
 import io.gossip.spring.boot.loadbalancer.internal.choice.Chooser.Choice;
+import io.grpc.ConnectivityState;
+import io.grpc.EquivalentAddressGroup;
+import io.grpc.LoadBalancer.FixedResultPicker;
 import io.grpc.LoadBalancer.PickResult;
 import io.grpc.LoadBalancer.PickSubchannelArgs;
 import io.grpc.LoadBalancer.Subchannel;
 import io.grpc.LoadBalancer.SubchannelPicker;
 import io.grpc.Metadata;
+import io.grpc.Status;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.cloud.client.ServiceInstance;
 
@@ -41,14 +48,22 @@ final class InstancePicker extends SubchannelPicker {
 
     private static final Pattern COUNT = Pattern.compile("\\d{1,2}");
 
-    private record Seen(Stage stage, SubchannelPicker picker) {}
+    /** What outlasts the pickers of a service in one channel. */
+    record Target(BalancedService service, Chooser chooser, Metadata.@Nullable Key<String> keyHeader) {
+
+        static Target of(BalancedService service) {
+            service.startMovingCalls();
+            String name = service.keyHeader();
+            Metadata.Key<String> header = name == null ? null : Metadata.Key.of(name, Metadata.ASCII_STRING_MARSHALLER);
+            return new Target(service, new Chooser(service, Chooser.roundRobin(), false), header);
+        }
+    }
 
     private final BalancedService service;
-    private final Chooser chooser;
+    private final Target target;
     private final Consumer<Metadata> onCall;
-    private final Metadata.@Nullable Key<String> keyHeader;
     private final List<ServiceInstance> all;
-    private final IdentityHashMap<ServiceInstance, Seen> connections = new IdentityHashMap<>();
+    private final IdentityHashMap<ServiceInstance, State> connections = new IdentityHashMap<>();
 
     /** Empty while calls without a key wait or fail. */
     private final List<ServiceInstance> ready;
@@ -56,50 +71,52 @@ final class InstancePicker extends SubchannelPicker {
     /** Makes those calls wait, or tells them why they fail. */
     private final SubchannelPicker notReady;
 
-    private final Ranking forKeys;
-
     /**
-     * @param all not empty
+     * @param connectionTo returns the state of the connection to an address, and opens it if there is none
      * @param onCall gets the metadata of each call that begins, and may add to it
      */
     InstancePicker(
-            BalancedService service,
-            Chooser chooser,
-            List<ServiceInstance> all,
-            Function<ServiceInstance, Connection> connectionTo,
+            Target target,
+            Map<ServiceInstance, EquivalentAddressGroup> addresses,
+            Function<EquivalentAddressGroup, State> connectionTo,
             Consumer<Metadata> onCall) {
-        this.service = service;
-        this.chooser = chooser;
-        this.all = all;
+        this.service = target.service;
+        this.target = target;
+        this.all = List.copyOf(addresses.keySet());
         this.onCall = onCall;
-        String header = service.keyHeader();
-        keyHeader = header == null ? null : Metadata.Key.of(header, Metadata.ASCII_STRING_MARSHALLER);
-        for (ServiceInstance instance : all) {
-            Connection connection = connectionTo.apply(instance);
-            connections.put(instance, new Seen(connection.stage(), connection.picker()));
-        }
+        addresses.forEach((instance, address) -> connections.put(instance, connectionTo.apply(address)));
         service.refresh();
         boolean waits = !hasGood(Stage.READY) && hasGood(Stage.OPENING);
-        ready = waits
-                ? List.of()
-                : service.alive()
-                        .best(all.stream()
-                                .filter(any -> of(any).stage == Stage.READY)
-                                .toList());
+        ready = waits ? List.of() : service.alive().best(at(Stage.READY).toList());
         notReady = connections.values().stream()
-                .filter(any -> any.stage != Stage.READY)
-                .min(Comparator.comparing(Seen::stage))
-                .orElse(of(all.get(0)))
-                .picker;
-        forKeys = service.alive().barring(any -> of(any).stage.isUnreachable());
+                .filter(any -> any.stage() != Stage.READY)
+                .min(Comparator.comparing(State::stage))
+                .map(State::picker)
+                .orElseGet(() -> new FixedResultPicker(PickResult.withError(Status.UNAVAILABLE.withDescription(
+                        "No instance of the service '" + service.name().called() + "' is known"))));
+    }
+
+    ConnectivityState state() {
+        if (at(Stage.FAILED).count() == all.size()) {
+            return ConnectivityState.TRANSIENT_FAILURE;
+        }
+        return at(Stage.READY).findAny().isPresent() ? ConnectivityState.READY : ConnectivityState.CONNECTING;
+    }
+
+    /** Whether an instance is one of this picker's, and its connection is at a worse stage than this one. */
+    boolean isWorseThan(Stage stage, ServiceInstance instance) {
+        return connections.containsKey(instance) && of(instance).stage().compareTo(stage) > 0;
     }
 
     private boolean hasGood(Stage stage) {
-        return all.stream()
-                .anyMatch(any -> of(any).stage == stage && !service.ranking().avoids(any));
+        return !at(stage).allMatch(service.ranking()::avoids);
     }
 
-    private Seen of(ServiceInstance instance) {
+    private Stream<ServiceInstance> at(Stage stage) {
+        return all.stream().filter(any -> of(any).stage() == stage);
+    }
+
+    private State of(ServiceInstance instance) {
         return Objects.requireNonNull(connections.get(instance));
     }
 
@@ -107,12 +124,12 @@ final class InstancePicker extends SubchannelPicker {
     public PickResult pickSubchannel(PickSubchannelArgs call) {
         service.refresh();
         String key = keyOf(call.getHeaders());
-        ServiceInstance owner = key == null ? null : owner(key, earlierAttempts(call.getHeaders()));
+        ServiceInstance owner = key == null || all.isEmpty() ? null : owner(key, earlierAttempts(call.getHeaders()));
         if (owner == null && ready.isEmpty()) {
             return notReady.pickSubchannel(call);
         }
         ServiceInstance instance = owner != null ? owner : next();
-        PickResult result = of(instance).picker.pickSubchannel(call);
+        PickResult result = of(instance).picker().pickSubchannel(call);
         Subchannel subchannel = result.getSubchannel();
         return subchannel == null
                 ? result
@@ -123,17 +140,20 @@ final class InstancePicker extends SubchannelPicker {
 
     /** gRPC does not say which calls could be repeated, so any call may be a trial. */
     private ServiceInstance next() {
-        Choice choice = chooser.choose(ready, new Call(service.ranking(), null, true, false));
-        return choice != null
-                ? choice.given(List.of())
-                : chooser.oneOf(service.ranking().best(ready), null);
+        Call call = new Call(service.ranking(), null, true, false);
+        Choice choice = target.chooser.choose(ready, call);
+        if (choice == null) {
+            return target.chooser.oneOf(service.ranking().best(ready), null);
+        }
+        return choice.leaves() == null ? choice.instance() : target.chooser.leave(choice, ready, call, List.of());
     }
 
     /** Each further attempt of a call goes to the next substitute, and after the last one to the owner again. */
     private @Nullable ServiceInstance owner(String key, int earlierAttempts) {
         Set<InstanceAddress> tried = new HashSet<>();
         while (true) {
-            Choice choice = chooser.choose(all, new Call(forKeys.after(tried), key, true, false));
+            Ranking ranking = service.alive().after(tried, any -> isWorseThan(Stage.SLOW, any));
+            Choice choice = target.chooser.choose(all, new Call(ranking, key, true, false));
             if (choice == null) {
                 return tried.isEmpty() ? null : owner(key, earlierAttempts % tried.size());
             }
@@ -146,7 +166,7 @@ final class InstancePicker extends SubchannelPicker {
 
     /** Of several values the first counts, as in HTTP. */
     private @Nullable String keyOf(Metadata call) {
-        Iterable<String> values = keyHeader == null ? null : call.getAll(keyHeader);
+        Iterable<String> values = target.keyHeader == null ? null : call.getAll(target.keyHeader);
         return values == null ? null : Keys.in(values.iterator().next());
     }
 

@@ -1,10 +1,12 @@
 package io.gossip.spring.boot.grpc;
 
+import io.gossip.spring.boot.GossipProperties.Loadbalancer;
 import io.gossip.spring.boot.grpc.Connection.Stage;
+import io.gossip.spring.boot.grpc.Connection.State;
+import io.gossip.spring.boot.grpc.InstancePicker.Target;
 import io.gossip.spring.boot.loadbalancer.internal.BalancedService;
 import io.gossip.spring.boot.loadbalancer.internal.Failover;
-import io.gossip.spring.boot.loadbalancer.internal.Rank;
-import io.gossip.spring.boot.loadbalancer.internal.choice.Chooser;
+import io.gossip.spring.boot.loadbalancer.internal.Failover.Verdict;
 import io.grpc.ConnectivityState;
 import io.grpc.EquivalentAddressGroup;
 import io.grpc.LoadBalancer;
@@ -12,12 +14,14 @@ import io.grpc.LoadBalancerProvider;
 import io.grpc.LoadBalancerRegistry;
 import io.grpc.Metadata;
 import io.grpc.Status;
+import io.grpc.SynchronizationContext.ScheduledHandle;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -26,7 +30,7 @@ import org.springframework.cloud.client.ServiceInstance;
 
 /**
  * The load balancing policy {@value #NAME} of gRPC. It keeps a {@link Connection} to each instance of the service, and to those of the
- * fallback while the service has no usable one. Whenever one of them changes, it gives the channel a new {@link InstancePicker}.
+ * fallback while the service has no usable one. When they change, it gives the channel a new {@link InstancePicker}.
  *
  * <p>Runs in the channel's synchronization context.
  *
@@ -42,7 +46,14 @@ final class RoutingPolicy extends LoadBalancer {
             Metadata.Key.of(Failover.HEADER, Metadata.ASCII_STRING_MARSHALLER);
     private static final SubchannelPicker WAITING = new FixedResultPicker(PickResult.withNoResult());
 
-    /** gRPC has one registry of policies for the whole JVM. A provider has no stage, so any context's will do. */
+    /**
+     * A picker is built from all connections, and many of them change together. So a channel collects changes for a
+     * millisecond for each so many connections; otherwise opening them would take quadratic time. A call that meets a
+     * lost connection in the meantime waits for the next picker.
+     */
+    private static final int CONNECTIONS_PER_MILLISECOND = 100;
+
+    /** gRPC has one registry of policies for the whole JVM. A provider has no state, so any context's will do. */
     static final class Provider extends LoadBalancerProvider {
 
         private static final int USUAL_PRIORITY = 5;
@@ -73,7 +84,7 @@ final class RoutingPolicy extends LoadBalancer {
 
     private final Helper channel;
     private final Factory connect;
-    private final Map<BalancedService, Chooser> choosers = new HashMap<>();
+    private final Map<BalancedService, Target> targets = new HashMap<>();
     private final Map<EquivalentAddressGroup, Connection> connections = new HashMap<>();
 
     /** Null while there is no instance. */
@@ -81,6 +92,8 @@ final class RoutingPolicy extends LoadBalancer {
 
     /** A new connection may report its state at once. */
     private boolean updating;
+
+    private @Nullable ScheduledHandle nextUpdate;
 
     /** @param connect creates the policy that keeps the connection to one instance */
     RoutingPolicy(Helper channel, Factory connect) {
@@ -121,6 +134,16 @@ final class RoutingPolicy extends LoadBalancer {
         connections.clear();
     }
 
+    private void connectionChanged() {
+        int millis = connections.size() / CONNECTIONS_PER_MILLISECOND;
+        if (millis == 0 || updating) {
+            update();
+        } else if (nextUpdate == null || !nextUpdate.isPending()) {
+            nextUpdate = channel.getSynchronizationContext()
+                    .schedule(this::update, millis, TimeUnit.MILLISECONDS, channel.getScheduledExecutorService());
+        }
+    }
+
     private void update() {
         ResolvedAddresses current = resolved;
         if (current == null || updating) {
@@ -130,7 +153,9 @@ final class RoutingPolicy extends LoadBalancer {
         Set<EquivalentAddressGroup> unused = new HashSet<>(connections.keySet());
         publish(Objects.requireNonNull(current.getAttributes().get(Listing.KEY)), address -> {
             unused.remove(address);
-            return connections.computeIfAbsent(address, first -> open(address, current));
+            return connections
+                    .computeIfAbsent(address, first -> open(address, current))
+                    .state();
         });
         // Only now, when no new call can be sent to them.
         unused.forEach(
@@ -143,95 +168,47 @@ final class RoutingPolicy extends LoadBalancer {
                 .setAddresses(List.of(address))
                 .setLoadBalancingPolicyConfig(null)
                 .build();
-        return new Connection(channel, connect, one, this::update);
+        return new Connection(channel, connect, one, this::connectionChanged);
     }
 
-    private void publish(Listing listing, Function<EquivalentAddressGroup, Connection> connectionTo) {
-        Failover failover = listing.service().failover();
-        Side own = new Side(listing.service(), listing.own(), connectionTo);
-        if (failover == null) {
-            channel.updateBalancingState(own.state(), own.picker(call -> {}));
-            return;
-        }
-        SubchannelPicker here = own.picker(call -> failover.called(false));
-        Rank rank = own.rank(Stage::isUnreachable);
-        Map<ServiceInstance, EquivalentAddressGroup> far = rank == Rank.USABLE ? Map.of() : listing.fallback();
+    private void publish(Listing listing, Function<EquivalentAddressGroup, State> connectionTo) {
+        BalancedService service = listing.service();
+        Failover failover = service.failover();
+        Consumer<Metadata> stays = failover == null ? call -> {} : call -> failover.called(false);
+        InstancePicker here = new InstancePicker(targetOf(service), listing.own(), connectionTo, stays);
+        // With both settings off, the user has asked to ignore refused connections.
+        Loadbalancer settings = service.settings();
+        Predicate<ServiceInstance> refusing =
+                any -> (settings.retryRefused() || settings.learnFromCalls()) && here.isWorseThan(Stage.SLOW, any);
+        Set<ServiceInstance> own = listing.own().keySet();
+        Verdict atMost = failover == null ? Verdict.STAY : failover.decide(own, null, refusing);
+        Map<ServiceInstance, EquivalentAddressGroup> far = atMost == Verdict.STAY ? Map.of() : listing.fallback();
         if (far == null) {
             // The fallback is about to be listed.
-            channel.updateBalancingState(ConnectivityState.CONNECTING, rank == Rank.DOUBTFUL ? here : WAITING);
+            channel.updateBalancingState(ConnectivityState.CONNECTING, atMost == Verdict.LEAVE ? WAITING : here);
             return;
         }
-        Side other = new Side(failover.fallback(), far, connectionTo);
-        // An instance that may work keeps its calls until a better one is ready. They wait a moment for that.
-        Predicate<Stage> tooLate =
-                rank == Rank.DOUBTFUL ? stage -> stage.compareTo(Stage.OPENING) > 0 : Stage::isUnreachable;
-        if (!other.rank(tooLate).isBetterThan(rank)) {
-            channel.updateBalancingState(own.state(), here);
-            return;
-        }
-        SubchannelPicker there = other.picker(call -> {
-            failover.called(true);
-            call.put(FAILED_OVER, "true");
-        });
-        channel.updateBalancingState(other.state(), new SubchannelPicker() {
-            @Override
-            public PickResult pickSubchannel(PickSubchannelArgs call) {
-                return (call.getHeaders().containsKey(FAILED_OVER) ? here : there).pickSubchannel(call);
+        if (failover != null && !far.isEmpty()) {
+            InstancePicker there = new InstancePicker(targetOf(failover.fallback()), far, connectionTo, call -> {
+                failover.called(true);
+                call.put(FAILED_OVER, "true");
+            });
+            // Calls wait a moment for a connection that has just begun to open.
+            Stage worst = atMost == Verdict.LEAVE ? Stage.SLOW : Stage.OPENING;
+            if (failover.decide(own, far.keySet(), refusing.or(any -> there.isWorseThan(worst, any))) != Verdict.STAY) {
+                channel.updateBalancingState(there.state(), new SubchannelPicker() {
+                    @Override
+                    public PickResult pickSubchannel(PickSubchannelArgs call) {
+                        return (call.getHeaders().containsKey(FAILED_OVER) ? here : there).pickSubchannel(call);
+                    }
+                });
+                return;
             }
-        });
+        }
+        channel.updateBalancingState(here.state(), here);
     }
 
-    /** The instances of the service or of its fallback. Creating it opens the connections to them. */
-    private final class Side {
-
-        private final BalancedService service;
-        private final Chooser chooser;
-        private final List<ServiceInstance> instances;
-        private final Map<ServiceInstance, Connection> byInstance = new HashMap<>();
-
-        Side(
-                BalancedService service,
-                Map<ServiceInstance, EquivalentAddressGroup> addresses,
-                Function<EquivalentAddressGroup, Connection> connectionTo) {
-            this.service = service;
-            this.chooser = choosers.computeIfAbsent(service, first -> {
-                service.startMovingCalls();
-                return new Chooser(
-                        service, Chooser.roundRobin(), false);
-            });
-            this.instances = List.copyOf(addresses.keySet());
-            addresses.forEach((instance, address) -> byInstance.put(instance, connectionTo.apply(address)));
-        }
-
-        private Connection connectionTo(ServiceInstance instance) {
-            return Objects.requireNonNull(byInstance.get(instance));
-        }
-
-        /** With both settings off, the user has asked to ignore refused connections. */
-        Rank rank(Predicate<Stage> unreachable) {
-            boolean refusalsCount = service.name().fallback()
-                    || service.settings().retryRefused()
-                    || service.settings().learnFromCalls();
-            return chooser.rank(
-                    instances,
-                    any -> refusalsCount && unreachable.test(connectionTo(any).stage()));
-        }
-
-        ConnectivityState state() {
-            Stage best = byInstance.values().stream()
-                    .map(Connection::stage)
-                    .min(Stage::compareTo)
-                    .orElse(Stage.FAILED);
-            return best == Stage.READY
-                    ? ConnectivityState.READY
-                    : best == Stage.FAILED ? ConnectivityState.TRANSIENT_FAILURE : ConnectivityState.CONNECTING;
-        }
-
-        SubchannelPicker picker(Consumer<Metadata> onCall) {
-            return instances.isEmpty()
-                    ? new FixedResultPicker(PickResult.withError(Status.UNAVAILABLE.withDescription(
-                            "No instance of the service '" + service.name().called() + "' is known")))
-                    : new InstancePicker(service, chooser, instances, this::connectionTo, onCall);
-        }
+    private Target targetOf(BalancedService service) {
+        return targets.computeIfAbsent(service, Target::of);
     }
 }

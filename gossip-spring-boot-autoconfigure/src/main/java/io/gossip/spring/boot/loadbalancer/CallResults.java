@@ -6,7 +6,6 @@ import io.gossip.spring.boot.loadbalancer.internal.Attempts;
 import io.gossip.spring.boot.loadbalancer.internal.BalancedService;
 import io.gossip.spring.boot.loadbalancer.internal.Connectivity;
 import io.gossip.spring.boot.loadbalancer.internal.Failover;
-import io.gossip.spring.boot.loadbalancer.internal.InstanceAddress;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -64,10 +63,7 @@ final class CallResults implements LoadBalancerLifecycle<Object, Object, Service
         if (instance != null) {
             BalancedService service = serviceOf(instance);
             connectivity.called(service.asListed(instance));
-            // A key whose calls fail or are slow would do so at any instance, so it must not speak against its owner.
-            if (service.keyOf(request) == null) {
-                service.judge().started(InstanceAddress.of(instance), request);
-            }
+            service.started(instance, request, service.keyOf(request) != null);
             Attempts attempts = Attempts.of(request);
             if (attempts != null) {
                 attempts.begin(service, request);

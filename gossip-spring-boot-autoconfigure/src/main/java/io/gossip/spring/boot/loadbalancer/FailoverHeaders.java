@@ -37,23 +37,18 @@ import org.springframework.web.servlet.function.ServerRequest;
 @Configuration(proxyBeanMethods = false)
 final class FailoverHeaders {
 
-    private record Fallbacks(Collection<String> names) {
+    /** Some clients do not tell which service they call, so the fallback of any service counts. */
+    private static boolean isFallback(@Nullable Object chosen, GossipProperties properties) {
+        Collection<String> names = properties.loadbalancer().fallbacks().values();
+        return !names.isEmpty()
+                && chosen instanceof ServiceInstance instance
+                && names.stream().anyMatch(name -> name.equalsIgnoreCase(instance.getServiceId()));
+    }
 
-        Fallbacks(GossipProperties properties) {
-            this(properties.loadbalancer().fallbacks().values());
-        }
-
-        boolean have(@Nullable Object chosen) {
-            return !names.isEmpty()
-                    && chosen instanceof ServiceInstance instance
-                    && names.stream().anyMatch(name -> name.equalsIgnoreCase(instance.getServiceId()));
-        }
-
-        static HttpHeaders marked(HttpHeaders headers) {
-            HttpHeaders copy = HttpHeaders.copyOf(headers);
-            copy.set(Failover.HEADER, "true");
-            return copy;
-        }
+    private static HttpHeaders marked(HttpHeaders headers) {
+        HttpHeaders copy = HttpHeaders.copyOf(headers);
+        copy.set(Failover.HEADER, "true");
+        return copy;
     }
 
     @Configuration(proxyBeanMethods = false)
@@ -63,11 +58,10 @@ final class FailoverHeaders {
         @Bean
         @Fallback
         LoadBalancerRequestTransformer gossipFailoverRequestTransformer(GossipProperties properties) {
-            Fallbacks fallbacks = new Fallbacks(properties);
-            return (request, instance) -> !fallbacks.have(instance)
+            return (request, instance) -> !isFallback(instance, properties)
                     ? request
                     : new HttpRequestWrapper(request) {
-                        private final HttpHeaders headers = Fallbacks.marked(request.getHeaders());
+                        private final HttpHeaders headers = marked(request.getHeaders());
 
                         @Override
                         public HttpHeaders getHeaders() {
@@ -84,8 +78,7 @@ final class FailoverHeaders {
         @Bean
         @Fallback
         LoadBalancerClientRequestTransformer gossipFailoverClientRequestTransformer(GossipProperties properties) {
-            Fallbacks fallbacks = new Fallbacks(properties);
-            return (request, instance) -> fallbacks.have(instance)
+            return (request, instance) -> isFallback(instance, properties)
                     ? ClientRequest.from(request)
                             .header(Failover.HEADER, "true")
                             .build()
@@ -100,8 +93,7 @@ final class FailoverHeaders {
         @Bean
         @Fallback
         LoadBalancerFeignRequestTransformer gossipFailoverFeignTransformer(GossipProperties properties) {
-            Fallbacks fallbacks = new Fallbacks(properties);
-            return (request, instance) -> fallbacks.have(instance) ? marked(request) : request;
+            return (request, instance) -> isFallback(instance, properties) ? marked(request) : request;
         }
 
         private static feign.Request marked(feign.Request request) {
@@ -124,12 +116,11 @@ final class FailoverHeaders {
         @Bean
         @Fallback
         HttpHeadersFilter gossipFailoverHeadersFilter(GossipProperties properties) {
-            Fallbacks fallbacks = new Fallbacks(properties);
             return (headers, exchange) ->
                     exchange.getAttribute(ServerWebExchangeUtils.GATEWAY_LOADBALANCER_RESPONSE_ATTR)
                                             instanceof Response<?> chosen
-                                    && fallbacks.have(chosen.getServer())
-                            ? Fallbacks.marked(headers)
+                                    && isFallback(chosen.getServer(), properties)
+                            ? marked(headers)
                             : headers;
         }
     }
@@ -143,10 +134,10 @@ final class FailoverHeaders {
 
         private static final String FAILS_OVER = FailoverHeaders.class.getName();
 
-        private final Fallbacks fallbacks;
+        private final GossipProperties properties;
 
         ForWebMvcGateway(GossipProperties properties) {
-            fallbacks = new Fallbacks(properties);
+            this.properties = properties;
         }
 
         @Override
@@ -154,9 +145,9 @@ final class FailoverHeaders {
 
         @Override
         public void onStartRequest(Request<Object> request, Response<ServiceInstance> chosen) {
-            RequestData call = Attempts.dataOf(request);
+            RequestData call = properties.loadbalancer().fallbacks().isEmpty() ? null : Attempts.dataOf(request);
             if (call != null && call.getAttributes().containsKey(RouterFunctions.REQUEST_ATTRIBUTE)) {
-                call.getAttributes().put(FAILS_OVER, fallbacks.have(chosen.getServer()));
+                call.getAttributes().put(FAILS_OVER, isFallback(chosen.getServer(), properties));
             }
         }
 
@@ -165,7 +156,7 @@ final class FailoverHeaders {
 
         @Override
         public HttpHeaders apply(HttpHeaders headers, ServerRequest request) {
-            return Boolean.TRUE.equals(request.attributes().get(FAILS_OVER)) ? Fallbacks.marked(headers) : headers;
+            return Boolean.TRUE.equals(request.attributes().get(FAILS_OVER)) ? marked(headers) : headers;
         }
     }
 }

@@ -32,6 +32,7 @@ import org.springframework.context.annotation.Import;
 import org.springframework.context.annotation.ImportBeanDefinitionRegistrar;
 import org.springframework.core.env.Environment;
 import org.springframework.core.type.AnnotationMetadata;
+import org.springframework.core.type.MethodMetadata;
 
 /**
  * Supplies a balanced client with instances. Part of the child context that Spring Cloud creates for each service.
@@ -147,22 +148,19 @@ public class GossipLoadBalancerClientConfiguration {
         }
 
         private static boolean isSpringClouds(BeanDefinition definition) {
-            return definition instanceof AnnotatedBeanDefinition annotated
-                    && annotated.getFactoryMethodMetadata() != null
-                    && annotated
-                            .getFactoryMethodMetadata()
-                            .getDeclaringClassName()
-                            .startsWith(LoadBalancerClientConfiguration.class.getName());
+            MethodMetadata factory =
+                    definition instanceof AnnotatedBeanDefinition bean ? bean.getFactoryMethodMetadata() : null;
+            return factory != null
+                    && factory.getDeclaringClassName().startsWith(LoadBalancerClientConfiguration.class.getName());
         }
 
         /** Whether there is no supplier at all: without a discovery client Spring Cloud has no default supplier. */
         private boolean isMissing(ListableBeanFactory beans) {
-            return LoadBalancerEnvironmentPropertyUtils.equalToOrMissingForClientOrDefault(
-                            environment, "configurations", "default")
-                    && BeanFactoryUtils.beanNamesForTypeIncludingAncestors(
-                                            beans, ServiceInstanceListSupplier.class, true, false)
-                                    .length
-                            == 0;
+            String[] suppliers = BeanFactoryUtils.beanNamesForTypeIncludingAncestors(
+                    beans, ServiceInstanceListSupplier.class, true, false);
+            return suppliers.length == 0
+                    && LoadBalancerEnvironmentPropertyUtils.equalToOrMissingForClientOrDefault(
+                            environment, "configurations", "default");
         }
     }
 }

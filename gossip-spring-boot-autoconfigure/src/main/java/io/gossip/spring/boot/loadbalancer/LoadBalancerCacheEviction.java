@@ -1,6 +1,7 @@
 package io.gossip.spring.boot.loadbalancer;
 
 import io.gossip.spring.boot.internal.ReportsChangedEvent;
+import java.util.Optional;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.cache.Cache;
 import org.springframework.cloud.client.discovery.event.HeartbeatEvent;
@@ -27,13 +28,10 @@ final class LoadBalancerCacheEviction {
     @EventListener({HeartbeatEvent.class, ReportsChangedEvent.class})
     @Order(Ordered.HIGHEST_PRECEDENCE)
     void servicesChanged() {
-        LoadBalancerCacheManager manager =
-                beanFactory.getBeanProvider(LoadBalancerCacheManager.class).getIfAvailable();
-        Cache cache = manager != null
-                ? manager.getCache(CachingServiceInstanceListSupplier.SERVICE_INSTANCE_CACHE_NAME)
-                : null;
-        if (cache != null) {
-            cache.clear();
-        }
+        Optional.ofNullable(beanFactory
+                        .getBeanProvider(LoadBalancerCacheManager.class)
+                        .getIfAvailable())
+                .map(manager -> manager.getCache(CachingServiceInstanceListSupplier.SERVICE_INSTANCE_CACHE_NAME))
+                .ifPresent(Cache::clear);
     }
 }

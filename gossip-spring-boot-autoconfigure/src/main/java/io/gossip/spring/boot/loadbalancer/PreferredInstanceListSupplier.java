@@ -49,6 +49,6 @@ public final class PreferredInstanceListSupplier extends DelegatingServiceInstan
     /** A load balancer that looks beyond the usual instances puts its ranking into the context. */
     private void select(List<ServiceInstance> all, SynchronousSink<List<ServiceInstance>> result) {
         Ranking ofCall = result.contextView().getOrDefault(Ranking.class, null);
-        result.next(ofCall != null ? ofCall.best(all) : best.of(all, service.refresh()));
+        result.next(ofCall != null ? ofCall.best(all) : best.in(service.refresh(), all));
     }
 }

@@ -3,8 +3,8 @@ package io.gossip.spring.boot.loadbalancer;
 import io.gossip.spring.boot.loadbalancer.internal.BalancedService;
 import io.gossip.spring.boot.loadbalancer.internal.ListCache;
 import io.gossip.spring.boot.loadbalancer.internal.Ranking;
+import io.gossip.spring.boot.loadbalancer.internal.ZoneShares;
 import java.util.List;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.springframework.cloud.client.ServiceInstance;
 import org.springframework.cloud.client.loadbalancer.LoadBalancerProperties;
@@ -60,7 +60,7 @@ final class ZonedInstanceListSupplier extends ZonePreferenceServiceInstanceListS
             if (!result.contextView().hasKey(Ranking.class)) {
                 service.zones().preferredStrictly(all);
             }
-            result.next(inZone.of(all, own.hashCode()));
+            result.next(inZone.in(own, all));
         });
     }
 
@@ -70,8 +70,7 @@ final class ZonedInstanceListSupplier extends ZonePreferenceServiceInstanceListS
     }
 
     private boolean isInZone(ServiceInstance instance) {
-        Map<String, String> metadata = instance.getMetadata();
-        String other = metadata == null ? null : metadata.get("zone");
-        return other != null && other.equalsIgnoreCase(zone.getZone());
+        String other = ZoneShares.zoneOf(instance);
+        return !other.isEmpty() && other.equalsIgnoreCase(zone.getZone());
     }
 }

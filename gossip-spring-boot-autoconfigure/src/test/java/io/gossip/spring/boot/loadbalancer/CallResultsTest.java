@@ -12,7 +12,7 @@ import io.gossip.spring.boot.loadbalancer.internal.BalancedServices;
 import io.gossip.spring.boot.loadbalancer.internal.Connectivity;
 import io.gossip.spring.boot.loadbalancer.internal.FakeHosts;
 import io.gossip.spring.boot.loadbalancer.internal.InstanceAddress;
-import io.gossip.spring.boot.loadbalancer.internal.sickness.Trouble;
+import io.gossip.spring.boot.loadbalancer.internal.sickness.Reason;
 import io.netty.channel.ConnectTimeoutException;
 import java.io.EOFException;
 import java.io.IOException;
@@ -100,9 +100,9 @@ class CallResultsTest {
             call(member, new ConnectException());
         }
 
-        service.judge().moved(Trouble.UNHEALTHY, unhealthy, well, 1);
+        service.judge().moved(Reason.UNHEALTHY, unhealthy, well, 1);
 
-        assertThat(service.judge().objection(unhealthy, true)).isEqualTo(Trouble.UNHEALTHY);
+        assertThat(service.judge().objection(unhealthy, true)).isEqualTo(Reason.UNHEALTHY);
     }
 
     @Test

@@ -2,7 +2,7 @@ package io.gossip.spring.boot.loadbalancer.internal;
 
 import io.gossip.runtime.Printable;
 import io.gossip.spring.boot.internal.AvoidedInstances.Avoided;
-import io.gossip.spring.boot.loadbalancer.internal.sickness.Trouble;
+import io.gossip.spring.boot.loadbalancer.internal.sickness.Reason;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
@@ -17,21 +17,19 @@ import org.slf4j.event.Level;
  *
  * @param service the name of the service
  * @param avoided the instances
- * @param paused the troubles for which instances are not avoided, because that has not paid
+ * @param paused the reasons for which instances are not avoided, because that has not paid
  */
-public record AvoidanceLog(String service, Map<InstanceAddress, Avoided> avoided, Set<Trouble> paused) {
+public record AvoidanceLog(String service, Map<InstanceAddress, Avoided> avoided, Set<Reason> paused) {
 
     private static final Logger log = LoggerFactory.getLogger("io.gossip.spring.boot.loadbalancer");
 
     private static final Set<String> ENDED = Set.of(Reason.REFUSING.label(), Reason.SUSPECTED.label());
 
     public static void writeSpreading(String service) {
-        log.info(
-                "Calling {} in all zones for a while: its instances in this zone fail, hang or are full",
-                Printable.of(service));
+        log.info("Calling {} in all zones for a while: {}", Printable.of(service), Reason.ZONE.explanation());
     }
 
-    AvoidanceLog with(Map<InstanceAddress, Reason> reasons, Set<Trouble> paused) {
+    AvoidanceLog with(Map<InstanceAddress, Reason> reasons, Set<Reason> paused) {
         Map<InstanceAddress, Avoided> next = new HashMap<>();
         reasons.forEach((address, reason) -> {
             Avoided before = avoided.get(address);
@@ -44,11 +42,11 @@ public record AvoidanceLog(String service, Map<InstanceAddress, Avoided> avoided
     /** @param removed matches instances that the service no longer has, which do not return */
     void writeChangesSince(AvoidanceLog before, Predicate<InstanceAddress> removed) {
         paused.stream()
-                .filter(trouble -> !before.paused.contains(trouble))
-                .forEach(trouble -> log.warn(
+                .filter(reason -> !before.paused.contains(reason))
+                .forEach(reason -> log.warn(
                         "Calling the {} instances of {} for a while: avoiding them loses more calls than it saves, or"
                                 + " makes queues grow at the others",
-                        Reason.valueOf(trouble.name()).label(),
+                        reason.label(),
                         Printable.of(service)));
         avoided.forEach((address, now) -> {
             if (!before.avoided.containsKey(address)) {

@@ -9,6 +9,7 @@ import io.gossip.spring.boot.internal.Outcome;
 import io.gossip.spring.boot.internal.SelfReport;
 import io.gossip.spring.boot.internal.ServiceSettings;
 import io.gossip.spring.boot.loadbalancer.internal.sickness.Judge;
+import io.gossip.spring.boot.loadbalancer.internal.sickness.Reason;
 import io.gossip.spring.boot.loadbalancer.internal.sickness.Ruling;
 import java.util.Collection;
 import java.util.HashMap;
@@ -34,11 +35,7 @@ public final class BalancedService {
 
     /** The log for one list of members, one ruling and one version of the refusals. */
     private record Knowledge(
-            List<ServiceInstance> members,
-            Ruling<InstanceAddress> ruling,
-            long refusals,
-            long version,
-            AvoidanceLog log) {}
+            List<ServiceInstance> members, Ruling<InstanceAddress> ruling, long refusals, AvoidanceLog log) {}
 
     private final ServiceName name;
     private final GossipProperties.Loadbalancer settings;
@@ -79,10 +76,10 @@ public final class BalancedService {
         this.zones = zones;
         this.failover = failover;
         this.keyHeader = ServiceSettings.find(name.called(), settings.keyHeaders());
-        this.alive = new Ranking(this::isRefusing, this::mayBeDead);
-        this.ranking = alive.withUnwell(instance -> isDrained(instance) || isSick(instance));
+        this.alive = new Ranking(this::isRefusing, this::mayBeDead, any -> false);
+        this.ranking = new Ranking(this::isRefusing, this::mayBeDead, any -> isDrained(any) || isSick(any));
         this.state = new AtomicReference<>(
-                new Knowledge(List.of(), judge.ruling(), 0, 0, new AvoidanceLog(name.toString(), Map.of(), Set.of())));
+                new Knowledge(List.of(), judge.ruling(), 0, new AvoidanceLog(name.toString(), Map.of(), Set.of())));
     }
 
     public ServiceName name() {
@@ -173,9 +170,9 @@ public final class BalancedService {
         return (moved ? alive : ranking).best(all);
     }
 
-    /** Brings the knowledge up to date, logs what has changed, and returns a number that grows with each change. */
+    /** Brings the knowledge up to date, logs what has changed, and returns the same object until something does. */
     @SuppressWarnings("ReferenceEquality") // lists and rulings stay the same objects until they change
-    public long refresh() {
+    public Object refresh() {
         Knowledge known = state();
         List<ServiceInstance> listed = members.get();
         if (known.members != listed) {
@@ -188,15 +185,16 @@ public final class BalancedService {
         Ruling<InstanceAddress> ruling = judge.ruling();
         long refusals = connectivity == null ? 0 : connectivity.version();
         if (known.members == listed && known.ruling == ruling && known.refusals == refusals) {
-            return known.version;
+            return known;
         }
         AvoidanceLog log = known.log.with(reasons(listed, ruling), ruling.paused());
-        if (state.compareAndSet(known, new Knowledge(listed, ruling, refusals, known.version + 1, log))) {
+        Knowledge next = new Knowledge(listed, ruling, refusals, log);
+        if (state.compareAndSet(known, next)) {
             log.writeChangesSince(
                     known.log,
                     address -> byAddress.of(known.members).containsKey(address)
                             && !byAddress.of(listed).containsKey(address));
-            return known.version + 1;
+            return next;
         }
         return refresh();
     }
@@ -227,7 +225,7 @@ public final class BalancedService {
         return listed != null && listed.equals(copy.get(0)) ? List.of(listed) : copy;
     }
 
-    /** Whether an instance is no better than {@link Rank#DOUBTFUL}. */
+    /** Whether an instance may work, but is suspected, unhealthy or stale, or has the weight 0. */
     public boolean isDoubtful(ServiceInstance instance) {
         return mayBeDead(instance) || SelfReport.isUnhealthy(instance) || isDrained(instance);
     }
@@ -247,6 +245,16 @@ public final class BalancedService {
     /** Whether an instance is avoided for its results or its health check. */
     public boolean isSick(ServiceInstance instance) {
         return judge.ruling().avoided().containsKey(InstanceAddress.of(instance));
+    }
+
+    /**
+     * Records that an attempt of a call begins. A key whose calls fail or are slow would do so at any instance, so it
+     * must not speak against its owner.
+     */
+    public void started(ServiceInstance instance, Object call, boolean hasKey) {
+        if (!hasKey) {
+            judge.started(InstanceAddress.of(instance), call);
+        }
     }
 
     /** Records that a call has ended, and logs a verdict even if this was the last call. */
@@ -281,8 +289,7 @@ public final class BalancedService {
     }
 
     private Map<InstanceAddress, Reason> reasons(List<ServiceInstance> listed, Ruling<InstanceAddress> ruling) {
-        Map<InstanceAddress, Reason> reasons = new HashMap<>();
-        ruling.avoided().forEach((address, trouble) -> reasons.put(address, Reason.valueOf(trouble.name())));
+        Map<InstanceAddress, Reason> reasons = new HashMap<>(ruling.avoided());
         List<ServiceInstance> best = alive.best(listed);
         boolean failsOver = best.stream().allMatch(alive::avoids) && failover != null;
         Set<InstanceAddress> used =

@@ -2,17 +2,19 @@ package io.gossip.spring.boot.loadbalancer.internal;
 
 import io.gossip.runtime.Printable;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.cloud.client.ServiceInstance;
 
 /**
- * The fallback of a service, and the log and count of the calls that go there. {@link Rank} has the rule for that.
- * Takes no lock.
+ * The fallback of a service: it {@linkplain #decide decides} for all clients whether a call goes there, and logs and
+ * counts those that do. Takes no lock.
  *
  * <p>The caller decides to fail over, because it alone knows whether another region may have its data, and whether it
  * can bear the latency. It has the fallback's instances before it needs them, so a failover takes no lookup.
@@ -26,6 +28,25 @@ import org.springframework.cloud.client.ServiceInstance;
  * has the policy {@code gossip}.
  */
 public final class Failover {
+
+    /** Where a call goes. */
+    public enum Verdict {
+        STAY,
+
+        /** The service may still work, so it keeps its calls until the fallback has accepted a connection. */
+        LEAVE_IF_CONNECTED,
+        LEAVE
+    }
+
+    /** How good the best instance of a side is, the best first. */
+    private enum Rank {
+        USABLE,
+
+        /** See {@link BalancedService#isDoubtful}. */
+        DOUBTFUL,
+        UNREACHABLE,
+        MISSING
+    }
 
     /**
      * Marks a call to a fallback, by HTTP or gRPC. A gateway passes the header on, and does not let such a call fail over again. Otherwise
@@ -70,6 +91,41 @@ public final class Failover {
     /** Whether an instance that a client reports is one of the fallback. */
     public boolean isAtFallback(ServiceInstance instance) {
         return fallbackName.equalsIgnoreCase(fallback.asListed(instance).getServiceId());
+    }
+
+    /**
+     * A call goes to the fallback if that has a better instance than the service. Errors and slow answers play no part,
+     * because a bad request would then travel to every region.
+     *
+     * <p>With {@code avoid-suspected=false}, a suspicion does not count. If both {@code learn-from-calls} and
+     * {@code retry-refused} are false, a refused connection does not count.
+     *
+     * @param others the instances of the fallback; null for the verdict if it has a usable one. So a client need not
+     *     look them up if that verdict is to stay.
+     * @param unreachable matches the instances of both sides that the call cannot go to
+     */
+    public Verdict decide(
+            Collection<ServiceInstance> own,
+            @Nullable Collection<ServiceInstance> others,
+            Predicate<ServiceInstance> unreachable) {
+        Rank here = rank(own, unreachable);
+        Rank there = others == null ? Rank.USABLE : rank(others, unreachable);
+        return there.compareTo(here) >= 0
+                ? Verdict.STAY
+                : here == Rank.DOUBTFUL ? Verdict.LEAVE_IF_CONNECTED : Verdict.LEAVE;
+    }
+
+    private Rank rank(Collection<ServiceInstance> instances, Predicate<ServiceInstance> unreachable) {
+        Rank best = instances.isEmpty() ? Rank.MISSING : Rank.UNREACHABLE;
+        for (ServiceInstance instance : instances) {
+            if (!unreachable.test(instance)) {
+                if (!fallback.isDoubtful(instance)) {
+                    return Rank.USABLE;
+                }
+                best = Rank.DOUBTFUL;
+            }
+        }
+        return best;
     }
 
     /** Notes where a call goes, and logs when a failover begins or ends. */

@@ -41,17 +41,18 @@ public final class Keys {
         return value == null || value.isBlank() ? null : value.strip();
     }
 
-    /** Prepares the choice among instances of any registry. One without an id is known by its address. */
+    /** Prepares the choice among instances of any registry. */
     public static Rendezvous<ServiceInstance> owners(
             List<ServiceInstance> instances, Collection<? extends ServiceInstance> ofService) {
-        return new Rendezvous<>(
-                instances,
-                ofService,
-                any -> new Candidate(
-                        Objects.requireNonNullElseGet(
-                                any.getInstanceId(),
-                                () -> InstanceAddress.of(any).toString()),
-                        Objects.requireNonNullElse(any.getMetadata(), Map.of()),
-                        PreferredInstances.isSuspected(any)));
+        return new Rendezvous<>(instances, ofService, Keys::candidateOf);
+    }
+
+    /** All that members know of an instance. One without an id is known by its address. */
+    public static Candidate candidateOf(ServiceInstance instance) {
+        String id = instance.getInstanceId();
+        return new Candidate(
+                id != null ? id : InstanceAddress.of(instance).toString(),
+                Objects.requireNonNullElse(instance.getMetadata(), Map.of()),
+                PreferredInstances.isSuspected(instance));
     }
 }

@@ -3,7 +3,6 @@ package io.gossip.spring.boot.loadbalancer.internal;
 import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 import org.springframework.cloud.client.ServiceInstance;
 
 /**
@@ -17,11 +16,7 @@ public final class ListCache<T> {
     /** Enough for the lists of the hints that are in use. */
     private static final int SIZE = 8;
 
-    private record Entry<T>(
-            List<ServiceInstance> instances,
-            long version,
-            @Nullable Object context,
-            T result) {}
+    private record Entry<T>(Object context, List<ServiceInstance> instances, T result) {}
 
     private final Function<List<ServiceInstance>, T> function;
 
@@ -33,30 +28,21 @@ public final class ListCache<T> {
     }
 
     public T of(List<ServiceInstance> instances) {
-        return of(instances, 0, null);
-    }
-
-    /** The version must change whenever the function may return something else for the same list. */
-    public T of(List<ServiceInstance> instances, long version) {
-        return of(instances, version, null);
+        return in(this, instances);
     }
 
     /** The context must be another object whenever the function may return something else for the same list. */
-    public T in(Object context, List<ServiceInstance> instances) {
-        return of(instances, 0, context);
-    }
-
     @SuppressWarnings("ReferenceEquality")
-    private T of(List<ServiceInstance> instances, long version, @Nullable Object context) {
+    public T in(Object context, List<ServiceInstance> instances) {
         List<Entry<T>> known = entries;
         for (int i = 0; i < known.size(); i++) {
             Entry<T> entry = known.get(i);
-            if (entry.instances == instances && entry.version == version && entry.context == context) {
+            if (entry.instances == instances && entry.context == context) {
                 return entry.result;
             }
         }
         T result = function.apply(instances);
-        Entry<T> added = new Entry<>(instances, version, context, result);
+        Entry<T> added = new Entry<>(context, instances, result);
         entries = Stream.concat(Stream.of(added), known.stream()).limit(SIZE).toList();
         return result;
     }

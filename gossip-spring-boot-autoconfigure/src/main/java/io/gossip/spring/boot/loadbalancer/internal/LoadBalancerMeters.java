@@ -1,9 +1,11 @@
 package io.gossip.spring.boot.loadbalancer.internal;
 
+import io.gossip.spring.boot.loadbalancer.internal.sickness.Reason;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.binder.MeterBinder;
+import java.util.EnumSet;
 
 /**
  * The meters of each service that this application calls. They are read when asked for, and cost a call nothing. A service gets them
@@ -28,7 +30,7 @@ final class LoadBalancerMeters implements MeterBinder {
 
     private static void register(BalancedService service, MeterRegistry registry) {
         String target = service.name().toString();
-        for (Reason reason : Reason.values()) {
+        for (Reason reason : EnumSet.complementOf(EnumSet.of(Reason.ZONE))) {
             Gauge.builder("gossip.loadbalancer.avoided", service, called -> avoided(called, reason))
                     .description("Instances that the calls of this application avoid")
                     .tags("target", target, "reason", reason.label())

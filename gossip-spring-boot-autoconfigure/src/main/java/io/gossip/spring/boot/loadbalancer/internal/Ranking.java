@@ -19,51 +19,28 @@ import org.springframework.cloud.client.ServiceInstance;
  *   <li>those that are alive but unwell.
  * </ol>
  */
-public final class Ranking {
+public record Ranking(
+        Predicate<ServiceInstance> barred,
+        Set<InstanceAddress> tried,
+        Predicate<ServiceInstance> refusing,
+        Predicate<ServiceInstance> suspected,
+        Predicate<ServiceInstance> unwell) {
 
-    private final Predicate<ServiceInstance> barred;
-    private final Predicate<ServiceInstance> refusing;
-    private final Predicate<ServiceInstance> suspected;
-    private final Predicate<ServiceInstance> unwell;
-    private final Set<InstanceAddress> tried;
-
-    public Ranking(Predicate<ServiceInstance> refusing, Predicate<ServiceInstance> suspected) {
-        this(any -> false, Set.of(), refusing, suspected, any -> false);
-    }
-
-    private Ranking(
-            Predicate<ServiceInstance> barred,
-            Set<InstanceAddress> tried,
+    public Ranking(
             Predicate<ServiceInstance> refusing,
             Predicate<ServiceInstance> suspected,
             Predicate<ServiceInstance> unwell) {
-        this.barred = barred;
-        this.refusing = refusing;
-        this.suspected = suspected;
-        this.tried = tried;
-        this.unwell = unwell;
-    }
-
-    public Ranking withUnwell(Predicate<ServiceInstance> unwell) {
-        return new Ranking(barred, tried, refusing, suspected, unwell);
+        this(any -> false, Set.of(), refusing, suspected, unwell);
     }
 
     /**
-     * The ranking for one call.
-     *
-     * @param barred matches instances that take only calls that ask for them, which this one does not
-     */
-    public Ranking barring(Predicate<ServiceInstance> barred) {
-        return new Ranking(barred, tried, refusing, suspected, unwell);
-    }
-
-    /**
-     * The ranking for the next attempt of a call.
+     * The ranking for one attempt of a call.
      *
      * @param tried the instances that the call has been sent to
+     * @param barred matches further instances that the call must not go to
      */
-    public Ranking after(Set<InstanceAddress> tried) {
-        return tried.isEmpty() ? this : new Ranking(barred, Set.copyOf(tried), refusing, suspected, unwell);
+    public Ranking after(Set<InstanceAddress> tried, Predicate<ServiceInstance> barred) {
+        return new Ranking(barred, tried.isEmpty() ? Set.of() : Set.copyOf(tried), refusing, suspected, unwell);
     }
 
     /**
@@ -98,10 +75,6 @@ public final class Ranking {
     /** Whether a call must not go to an instance, or cannot reach it. */
     public boolean rulesOut(ServiceInstance instance) {
         return barred.test(instance) || hasTried(instance) || refusing.test(instance);
-    }
-
-    public boolean isForFirstAttempt() {
-        return tried.isEmpty();
     }
 
     /** Whether the call has been sent to an instance. */

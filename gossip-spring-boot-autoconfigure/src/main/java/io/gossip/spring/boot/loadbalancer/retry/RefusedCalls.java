@@ -27,10 +27,6 @@ final class RefusedCalls {
     private final Connectivity connectivity;
     private final boolean enabled;
 
-    RefusedCalls(Connectivity connectivity) {
-        this(connectivity, true);
-    }
-
     /** @param enabled false if the property was switched off after the processing ahead of time had kept the beans */
     RefusedCalls(Connectivity connectivity, boolean enabled) {
         this.connectivity = connectivity;

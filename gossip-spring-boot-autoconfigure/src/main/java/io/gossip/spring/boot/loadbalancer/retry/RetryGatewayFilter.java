@@ -11,6 +11,7 @@ import io.micrometer.observation.Observation;
 import java.net.URI;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.springframework.cloud.gateway.filter.GatewayFilterChain;
 import org.springframework.cloud.gateway.filter.GlobalFilter;
@@ -53,14 +54,17 @@ final class RetryGatewayFilter implements GlobalFilter, Ordered {
             return chain.filter(exchange);
         }
         AtomicBoolean read = new AtomicBoolean();
-        ServerWebExchange watched = exchange.mutate()
-                .request(new WatchedRequest(exchange.getRequest(), read))
-                .build();
+        ServerHttpRequest request = new ServerHttpRequestDecorator(exchange.getRequest()) {
+            @Override
+            public Flux<DataBuffer> getBody() {
+                return super.getBody().doOnSubscribe(subscription -> read.set(true));
+            }
+        };
+        ServerWebExchange watched = exchange.mutate().request(request).build();
         Attempts attempts = (Attempts) exchange.getAttributes()
                 .computeIfAbsent(
                         Attempts.ATTRIBUTE,
-                        name -> Attempts.onAnyThread(
-                                exchange.getRequest().getMethod().name()));
+                        name -> Attempts.onAnyThread(request.getMethod().name()));
         AtomicReference<@Nullable Throwable> lastFailure = new AtomicReference<>();
         return calls.repeat(
                 attempts, () -> !read.get() && !exchange.getResponse().isCommitted(), Mono.defer(() -> {
@@ -82,6 +86,12 @@ final class RetryGatewayFilter implements GlobalFilter, Ordered {
     /** Runs around the filter that copies the body of the answer, which is after the load balancer has finished. */
     static final class End implements GlobalFilter, Ordered {
 
+        /**
+         * Spring takes any "connection reset by peer" for that of the gateway's client. But the gateway reads the answer
+         * from the instance and writes it to the client, and Netty's native transports name the call that has failed.
+         */
+        private static final Pattern READ_ERROR = Pattern.compile("(read|recv)\\w*\\(\\.\\.\\) failed");
+
         @Override
         public int getOrder() {
             return NettyWriteResponseFilter.WRITE_RESPONSE_FILTER_ORDER - 1;
@@ -97,7 +107,8 @@ final class RetryGatewayFilter implements GlobalFilter, Ordered {
 
         private static boolean brokeOff(Throwable failure) {
             return CallFailure.of(failure) == CallFailure.BROKEN
-                    && !DisconnectedClientHelper.isClientDisconnectedException(failure);
+                    && (READ_ERROR.matcher(String.valueOf(failure.getMessage())).find()
+                            || !DisconnectedClientHelper.isClientDisconnectedException(failure));
         }
 
         private static void end(ServerWebExchange exchange, Outcome outcome) {
@@ -106,21 +117,6 @@ final class RetryGatewayFilter implements GlobalFilter, Ordered {
                         outcome == Outcome.ABANDONED && exchange.getResponse().isCommitted();
                 attempts.end(answered ? Outcome.SUCCEEDED : outcome);
             }
-        }
-    }
-
-    private static final class WatchedRequest extends ServerHttpRequestDecorator {
-
-        private final AtomicBoolean read;
-
-        WatchedRequest(ServerHttpRequest request, AtomicBoolean read) {
-            super(request);
-            this.read = read;
-        }
-
-        @Override
-        public Flux<DataBuffer> getBody() {
-            return super.getBody().doOnSubscribe(subscription -> read.set(true));
         }
     }
 }

@@ -37,8 +37,8 @@ class RankingTest {
         Set<InstanceAddress> addresses =
                 ALL.stream().filter(among(tried)).map(InstanceAddress::of).collect(Collectors.toSet());
 
-        assertThat(new Ranking(among(refusing), among(suspected))
-                        .after(addresses)
+        assertThat(new Ranking(among(refusing), among(suspected), any -> false)
+                        .after(addresses, any -> false)
                         .best(ALL))
                 .containsExactlyElementsOf(
                         best.chars().mapToObj(digit -> instance(digit - '0')).toList());

@@ -59,13 +59,14 @@ class RefusedCallsTest {
     void countsAttemptsOfTheApplicationsOwnRetry() {
         Balancer balancer = new Balancer(9);
 
-        assertThatThrownBy(() -> new RefusedCalls(balancer.connectivity).repeat(new Attempts("GET"), () -> true, () -> {
-                    try {
-                        return refuse(balancer, "GET");
-                    } catch (ConnectException retried) {
-                        return refuse(balancer, "GET");
-                    }
-                }))
+        assertThatThrownBy(() -> new RefusedCalls(balancer.connectivity, true)
+                        .repeat(new Attempts("GET"), () -> true, () -> {
+                            try {
+                                return refuse(balancer, "GET");
+                            } catch (ConnectException retried) {
+                                return refuse(balancer, "GET");
+                            }
+                        }))
                 .isInstanceOf(ConnectException.class);
 
         assertThat(ports).hasSize(4).doesNotHaveDuplicates();
@@ -120,7 +121,7 @@ class RefusedCallsTest {
     }
 
     private void call(Balancer balancer, String method, BooleanSupplier bodyIsIntact) {
-        assertThatThrownBy(() -> new RefusedCalls(balancer.connectivity)
+        assertThatThrownBy(() -> new RefusedCalls(balancer.connectivity, true)
                         .repeat(new Attempts(method), bodyIsIntact, () -> refuse(balancer, method)))
                 .isInstanceOf(ConnectException.class);
     }
@@ -129,7 +130,7 @@ class RefusedCallsTest {
         Attempts attempts = new Attempts(method);
         balancer.attributes.put(Attempts.ATTRIBUTE, attempts);
         Mono<Object> call = balancer.choice(method).doOnNext(ports::add).then(Mono.error(new ConnectException()));
-        assertThatThrownBy(() -> new RefusedCalls(balancer.connectivity)
+        assertThatThrownBy(() -> new RefusedCalls(balancer.connectivity, true)
                         .repeat(attempts, () -> true, call)
                         .block())
                 .hasRootCauseInstanceOf(ConnectException.class);

@@ -16,7 +16,7 @@ class RetryInterceptorTest {
 
     private final BlockingLoadBalancerInterceptor springs = (request, body, next) -> next.execute(request, body);
     private final RetryInterceptor interceptor = new RetryInterceptor(
-            new RefusedCalls(new FakeHosts().connectivity(true)),
+            new RefusedCalls(new FakeHosts().connectivity(true), true),
             new StaticListableBeanFactory(Map.of("springs", springs))
                     .getBeanProvider(BlockingLoadBalancerInterceptor.class));
 

@@ -30,7 +30,7 @@ record Comparison(
             return new Shares(
                     100.0 * Traffic.lost(calls) / calls.size(),
                     100.0 * calls.stream().filter(Call::avoidable).count() / calls.size(),
- Traffic.percentile99(calls.stream().filter(Call::good).toList()));
+                    Traffic.percentile99(calls.stream().filter(Call::good).toList()));
         }
     }
 
@@ -73,7 +73,7 @@ record Comparison(
                 Locale.ROOT,
                 "%n%nSeed %d over %s loses %.1f %% of its calls, and round robin %.1f %%. "
                         + "Sick instances get %.1f %%, and %.1f %% with round robin. "
- + "The 99th percentile is %.2f times that of round robin:%n%s",
+                        + "The 99th percentile is %.2f times that of round robin:%n%s",
                 seed,
                 grpc ? "gRPC" : "HTTP",
                 ours.lost,

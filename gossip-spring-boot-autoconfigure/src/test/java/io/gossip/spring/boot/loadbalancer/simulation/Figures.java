@@ -43,7 +43,7 @@ record Figures(String kind, double plain, double lost, double avoidable, double 
                         average(
                                 group.stream().filter(Comparison::avoidingPays).toList(),
                                 any -> any.ours().avoidable()),
- 100 * Math.exp(average(group, any -> Math.log(any.tailRatio()))))));
+                        100 * Math.exp(average(group, any -> Math.log(any.tailRatio()))))));
         return figures;
     }
 
@@ -58,7 +58,7 @@ record Figures(String kind, double plain, double lost, double avoidable, double 
                             Double.parseDouble(cells[1]),
                             Double.parseDouble(cells[2]),
                             Double.parseDouble(cells[3]),
- Double.parseDouble(cells[4])))
+                            Double.parseDouble(cells[4])))
                     .toList();
         }
     }
@@ -72,7 +72,9 @@ record Figures(String kind, double plain, double lost, double avoidable, double 
     }
 
     boolean isClearlyWorseThan(Figures other) {
-        return lost > other.lost + CLEARLY || avoidable > other.avoidable + CLEARLY || tail > other.tail + CLEARLY_SLOWER;
+        return lost > other.lost + CLEARLY
+                || avoidable > other.avoidable + CLEARLY
+                || tail > other.tail + CLEARLY_SLOWER;
     }
 
     @Override

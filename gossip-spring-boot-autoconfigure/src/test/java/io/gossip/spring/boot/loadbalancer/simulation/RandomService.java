@@ -375,7 +375,9 @@ final class RandomService {
     private void planDrops(String kind, double speed, double length, double meanGap) {
         traffic.listed().forEach(any -> any.speed = Speed.withDrops(speed, length, meanGap, seconds, random));
         is(kind);
-        say("About every %.0f s, each instance works at %.0f %% of its speed for %.1f s.", meanGap, 100 * speed, length);
+        say(
+                "About every %.0f s, each instance works at %.0f %% of its speed for %.1f s.",
+                meanGap, 100 * speed, length);
     }
 
     private Instance startLike(Instance old, double warmUp) {

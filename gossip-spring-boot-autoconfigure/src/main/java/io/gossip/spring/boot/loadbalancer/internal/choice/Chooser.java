@@ -1,6 +1,5 @@
 package io.gossip.spring.boot.loadbalancer.internal.choice;
 
-import io.gossip.spring.boot.loadbalancer.internal.sickness.Judge;
 import static java.util.function.Predicate.not;
 
 import io.gossip.discovery.internal.Rendezvous;
@@ -10,10 +9,10 @@ import io.gossip.spring.boot.loadbalancer.internal.Hints;
 import io.gossip.spring.boot.loadbalancer.internal.InstanceAddress;
 import io.gossip.spring.boot.loadbalancer.internal.Keys;
 import io.gossip.spring.boot.loadbalancer.internal.ListCache;
-import io.gossip.spring.boot.loadbalancer.internal.Rank;
 import io.gossip.spring.boot.loadbalancer.internal.Ranking;
 import io.gossip.spring.boot.loadbalancer.internal.ZoneShares;
-import io.gossip.spring.boot.loadbalancer.internal.sickness.Trouble;
+import io.gossip.spring.boot.loadbalancer.internal.sickness.Judge;
+import io.gossip.spring.boot.loadbalancer.internal.sickness.Reason;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.ThreadLocalRandom;
@@ -27,10 +26,10 @@ import org.springframework.cloud.client.ServiceInstance;
 import org.springframework.util.function.SingletonSupplier;
 
 /**
- * Decides which instance gets an attempt of a call, by HTTP or gRPC. It knows neither protocol, never waits, and takes no lock.
+ * Decides which instance of a service gets an attempt of a call, by HTTP or gRPC. It knows neither protocol, never
+ * waits, and takes no lock.
  *
  * <ol>
- *   <li>The call goes to the service or to its fallback, whichever has the better {@link #rank}.
  *   <li>A call with a key goes to the {@linkplain Keys owner} of the key. It takes no turn and is not moved, because each caller has
  *       its own opinion of which instances are sick.
  *   <li>Other calls take {@link Turns}. If the load of zones is bounded, the zones take {@linkplain ZoneTurns turns} first. An
@@ -56,15 +55,10 @@ public final class Chooser {
     /**
      * Where a call goes.
      *
-     * @param leaving null unless the call should leave the offered instances; chooses again, given the usable ones beyond them
+     * @param leaves null if the instance gets the call; otherwise why the call should {@linkplain #leave leave} the
+     *     offered instances
      */
-    public record Choice(ServiceInstance instance, @Nullable Function<List<ServiceInstance>, ServiceInstance> leaving) {
-
-        /** The instance that gets the call, if these are the usable ones that were not offered. */
-        public ServiceInstance given(List<ServiceInstance> beyond) {
-            return leaving == null ? instance : leaving.apply(beyond);
-        }
-    }
+    public record Choice(ServiceInstance instance, @Nullable Reason leaves) {}
 
     /** Spring Cloud's round robin begins at a random turn below this one, so that callers do not all begin with the same instance. */
     private static final int FIRST_TURNS = 1000;
@@ -81,13 +75,12 @@ public final class Chooser {
      *     The shares are then unknown, so no instance stands in.
      */
     public Chooser(BalancedService service, IntSupplier counter, boolean repeats) {
-        Judge<InstanceAddress> judge = service.judge();
         boolean weights = service.settings().useWeights() && !repeats;
-        Function<IntSupplier, Turns> newTurns = any -> new Turns(any, judge::order, weights,
-                (other, turn) -> !repeats && judge.isLessBusy(InstanceAddress.of(other), InstanceAddress.of(turn)));
+        Function<IntSupplier, Turns> newTurns = any -> new Turns(any, service.judge(), weights, !repeats);
         this.service = service;
         this.turns = newTurns.apply(counter);
-        this.moves = new Moves(service, new Turns(new AtomicInteger()::getAndIncrement, judge::order, weights, (other, turn) -> false));
+        this.moves =
+                new Moves(service, new Turns(new AtomicInteger()::getAndIncrement, service.judge(), weights, false));
         this.zoneTurns = SingletonSupplier.of(() -> new ZoneTurns(
                 service.zones(),
                 () -> newTurns.apply(new AtomicInteger(counter.getAsInt())::getAndIncrement),
@@ -98,21 +91,6 @@ public final class Chooser {
     /** A new counter of turns. */
     public static IntSupplier roundRobin() {
         return new AtomicInteger(ThreadLocalRandom.current().nextInt(FIRST_TURNS))::incrementAndGet;
-    }
-
-    /**
-     * Ranks the instances of a service or of its fallback.
-     *
-     * @param unreachable matches the instances that a call cannot go to
-     */
-    public Rank rank(List<ServiceInstance> instances, Predicate<ServiceInstance> unreachable) {
-        Rank best = instances.isEmpty() ? Rank.MISSING : Rank.UNREACHABLE;
-        for (int i = 0; i < instances.size() && best != Rank.USABLE; i++) {
-            if (!unreachable.test(instances.get(i))) {
-                best = service.isDoubtful(instances.get(i)) ? Rank.DOUBTFUL : Rank.USABLE;
-            }
-        }
-        return best;
     }
 
     /**
@@ -127,8 +105,7 @@ public final class Chooser {
             ServiceInstance owner = owners.in(service.listed(), offered).owner(call.key, not(ranking::rulesOut));
             return owner == null ? null : new Choice(owner, null);
         }
-        Predicate<ServiceInstance> usable =
-                any -> !ranking.overrules(any, offered) && (call.hasSession || !service.isDrained(any));
+        Predicate<ServiceInstance> usable = usableAmong(offered, call);
         ZoneShares shares = service.zones().isBounded() ? zoneTurns.get().sharesAmong(offered) : null;
         ServiceInstance turn =
                 shares == null ? turns.next(offered, usable) : zoneTurns.get().next(shares, usable);
@@ -136,32 +113,44 @@ public final class Chooser {
             return null;
         }
         InstanceAddress address = InstanceAddress.of(turn);
-        if (ranking.isForFirstAttempt() && !call.hasSession) {
+        if (ranking.tried().isEmpty() && !call.hasSession) {
             service.judge().offered(address, pool(turn, offered), shares != null && shares.isRemote(turn));
         }
         // The errors of a session's instance may be those of other users.
-        Trouble trouble = call.hasSession && !SelfReport.isUnhealthy(turn)
+        Reason reason = call.hasSession && !SelfReport.isUnhealthy(turn)
                 ? null
                 : service.judge().objection(address, call.idempotent);
-        if (trouble == null) {
+        if (reason == null) {
             moves.stays();
             return new Choice(turn, null);
         }
-        return move(turn, trouble, offered.stream().filter(usable).toList(), shares);
-    }
-
-    private Choice move(
-            ServiceInstance turn, Trouble trouble, List<ServiceInstance> usable, @Nullable ZoneShares shares) {
+        List<ServiceInstance> others = offered.stream().filter(usable).toList();
         if (shares != null && shares.zones().size() > 1) {
             // The zone may be at its bound already. Equal parts for all instances raise each by as much as the average.
             List<ServiceInstance> near =
-                    usable.stream().filter(not(shares::isRemote)).toList();
-            List<ServiceInstance> far = usable.stream().filter(shares::isRemote).toList();
-            return new Choice(moves.from(turn, trouble, near, far), null);
+                    others.stream().filter(not(shares::isRemote)).toList();
+            List<ServiceInstance> far = others.stream().filter(shares::isRemote).toList();
+            return new Choice(moves.from(turn, reason, near, far), null);
         }
-        return moves.leave(usable)
-                ? new Choice(turn, far -> moves.from(turn, trouble, usable, far))
-                : new Choice(moves.from(turn, trouble, usable, List.of()), null);
+        return moves.leave(others)
+                ? new Choice(turn, reason)
+                : new Choice(moves.from(turn, reason, others, List.of()), null);
+    }
+
+    /**
+     * Completes a choice.
+     *
+     * @param beyond the usable instances that were not offered, which it may take a look-up to find
+     */
+    public ServiceInstance leave(
+            Choice choice, List<ServiceInstance> offered, Call call, List<ServiceInstance> beyond) {
+        List<ServiceInstance> usable =
+                offered.stream().filter(usableAmong(offered, call)).toList();
+        return moves.from(choice.instance, Objects.requireNonNull(choice.leaves), usable, beyond);
+    }
+
+    private Predicate<ServiceInstance> usableAmong(List<ServiceInstance> offered, Call call) {
+        return any -> !call.ranking.overrules(any, offered) && (call.hasSession || !service.isDrained(any));
     }
 
     /** Chooses among the instances that are left for a call, of which there is at least one, however bad they are. */
@@ -173,9 +162,7 @@ public final class Chooser {
 
     /** Instances that a hint or a filter selects may get other kinds of calls than the rest. */
     private static int pool(ServiceInstance turn, List<ServiceInstance> offered) {
-        return 31
-                        * (31 * Hints.of(turn).hashCode()
-                                + InstanceAddress.of(offered.get(0)).hashCode())
-                + offered.size();
+        int first = InstanceAddress.of(offered.get(0)).hashCode();
+        return 31 * (31 * Hints.of(turn).hashCode() + first) + offered.size();
     }
 }

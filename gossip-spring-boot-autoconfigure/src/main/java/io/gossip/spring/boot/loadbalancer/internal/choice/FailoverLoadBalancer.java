@@ -7,8 +7,8 @@ import io.gossip.spring.boot.loadbalancer.internal.Attempts;
 import io.gossip.spring.boot.loadbalancer.internal.ConnectionTests.Result;
 import io.gossip.spring.boot.loadbalancer.internal.Connectivity;
 import io.gossip.spring.boot.loadbalancer.internal.Failover;
+import io.gossip.spring.boot.loadbalancer.internal.Failover.Verdict;
 import io.gossip.spring.boot.loadbalancer.internal.InstanceAddress;
-import io.gossip.spring.boot.loadbalancer.internal.Rank;
 import io.gossip.spring.boot.loadbalancer.internal.Ranking;
 import java.time.Duration;
 import java.util.HashSet;
@@ -33,7 +33,7 @@ import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
 /**
- * Hands each attempt of a call to the load balancer of a service or to that of its fallback, whichever has the better {@link Rank}.
+ * Hands each attempt of a call to the load balancer of a service or to that of its fallback, as {@link Failover} decides.
  * It repeats nothing: a call reaches the fallback after a refusal just as it would reach another instance.
  *
  * <p>One usable instance prevents a failover, except for a call that has tested {@link Connectivity#MOST_TESTS} other
@@ -148,7 +148,7 @@ final class FailoverLoadBalancer implements ReactorServiceInstanceLoadBalancer {
     }
 
     /** Only the first call in a minute waits for the test, since a fallback that is out of reach does not answer it. */
-    private Mono<Boolean> isReachable(List<ServiceInstance> there, @Nullable Attempts attempts) {
+    private Mono<Boolean> isReachable(List<ServiceInstance> there, boolean canWait) {
         Reach last = reach;
         long now = nanoTime.getAsLong();
         if (last == null || now - last.nanos >= TEST_AGAIN_AFTER) {
@@ -157,7 +157,7 @@ final class FailoverLoadBalancer implements ReactorServiceInstanceLoadBalancer {
                     now, connectivity.anyAccepts(there.stream().filter(not(failover.fallback()::isDoubtful))), before);
             reach = last;
         }
-        return last.before == null && RankingLoadBalancer.canWait(attempts) && !last.accepts.isDone()
+        return last.before == null && canWait && !last.accepts.isDone()
                 ? Attempts.await(last.accepts)
                 : Mono.just(last.accepts.getNow(Boolean.TRUE.equals(last.before)));
     }
@@ -180,7 +180,7 @@ final class FailoverLoadBalancer implements ReactorServiceInstanceLoadBalancer {
             this.here = here;
             this.there = there;
             this.request = here.request();
-            this.attempts = Attempts.of(request);
+            this.attempts = here.attempts();
         }
 
         Mono<Response<ServiceInstance>> make() {
@@ -206,14 +206,14 @@ final class FailoverLoadBalancer implements ReactorServiceInstanceLoadBalancer {
         /** Turns to the other side after all if the chosen one refuses the tests for this call. */
         private Mono<Response<ServiceInstance>> choose(boolean away, List<ServiceInstance> offered) {
             return (away ? there.offered() : Mono.just(offered))
-                    .flatMap(list -> balancer(away).choose(list, lookup(away), attempts, refused -> {
+                    .flatMap(list -> balancer(away).choose(list, lookup(away), refused -> {
                         refusing.addAll(refused);
-                        if (refused.size() + RankingLoadBalancer.tried(attempts).size() >= Connectivity.MOST_TESTS) {
+                        if (refused.size() + here.tried().size() >= Connectivity.MOST_TESTS) {
                             givenUp = any -> failover.isAtFallback(any) == away;
                         }
                         return failsOver(offered)
                                 .filter(now -> now != away)
-                                .flatMap(now -> balancer(now).chooseTested(lookup(now), attempts));
+                                .flatMap(now -> balancer(now).chooseTested(lookup(now)));
                     }));
         }
 
@@ -223,7 +223,7 @@ final class FailoverLoadBalancer implements ReactorServiceInstanceLoadBalancer {
                 // Spring's retry for WebClient repeats even a POST that has arrived.
                 return Mono.just(failover.isAtFallback(previous));
             }
-            if (rank(offered) == Rank.USABLE) {
+            if (failover.decide(offered, null, this::isUnreachable) == Verdict.STAY) {
                 return Mono.just(false);
             }
             // Spring Cloud hides the instance that a retry comes from, which may have answered with an error.
@@ -239,19 +239,17 @@ final class FailoverLoadBalancer implements ReactorServiceInstanceLoadBalancer {
             Set<ServiceInstance> refusingHere = ConcurrentHashMap.newKeySet();
             Set<ServiceInstance> refusingThere = ConcurrentHashMap.newKeySet();
             return ranked(here, refusingHere).flatMap(allowed -> {
-                Rank rank = rank(Stream.of(offered, allowed, hidden)
+                List<ServiceInstance> near = Stream.of(offered, allowed, hidden)
                         .flatMap(List::stream)
-                        .toList());
-                Mono<Boolean> isBetter = switch (rank) {
-                    case USABLE -> Mono.just(false);
-                    case DOUBTFUL ->
-                        promptly(ranked(there, refusingThere))
-                                .flatMap(far ->
-                                        rank(far).isBetterThan(rank) ? isReachable(far, attempts) : Mono.just(false));
-                    case UNREACHABLE, MISSING ->
-                        ranked(there, refusingThere).map(far -> rank(far).isBetterThan(rank));
-                };
-                Duration rescue = rank.isBetterThan(Rank.UNREACHABLE) ? Duration.ZERO : RESCUE_WAIT;
+                        .toList();
+                Verdict atMost = failover.decide(near, null, this::isUnreachable);
+                if (atMost == Verdict.STAY) {
+                    return Mono.just(false);
+                }
+                Mono<List<ServiceInstance>> lookup = ranked(there, refusingThere);
+                Mono<Boolean> isBetter =
+                        (atMost == Verdict.LEAVE ? lookup : promptly(lookup)).flatMap(far -> leaves(near, far));
+                Duration rescue = atMost == Verdict.LEAVE ? RESCUE_WAIT : Duration.ZERO;
                 return isBetter.flatMap(away -> (away
                                 ? ownRetests.anyIsBack(refusingHere, ifItCanWait(RETURN_WAIT))
                                 : otherRetests.anyIsBack(refusingThere, ifItCanWait(rescue)))
@@ -267,13 +265,16 @@ final class FailoverLoadBalancer implements ReactorServiceInstanceLoadBalancer {
                 }
                 return isUnreachable(any);
             };
-            return side.ranked(new Ranking(unreachable, any -> false).withUnwell(failover.fallback()::isDoubtful))
+            return side.ranked(new Ranking(unreachable, any -> false, failover.fallback()::isDoubtful))
                     .doOnNext(best ->
                             best.stream().filter(connectivity::isRefusing).forEach(remembered::add));
         }
 
-        private Rank rank(List<ServiceInstance> instances) {
-            return own.chooser().rank(instances, this::isUnreachable);
+        private Mono<Boolean> leaves(List<ServiceInstance> near, List<ServiceInstance> far) {
+            Verdict verdict = failover.decide(near, far, this::isUnreachable);
+            return verdict == Verdict.LEAVE_IF_CONNECTED
+                    ? isReachable(far, here.canWait())
+                    : Mono.just(verdict == Verdict.LEAVE);
         }
 
         private boolean isUnreachable(ServiceInstance instance) {
@@ -283,7 +284,7 @@ final class FailoverLoadBalancer implements ReactorServiceInstanceLoadBalancer {
         }
 
         private Duration ifItCanWait(Duration patience) {
-            return RankingLoadBalancer.canWait(attempts) ? patience : Duration.ZERO;
+            return here.canWait() ? patience : Duration.ZERO;
         }
 
         /** The instance of the attempt before this one, if any. */
@@ -303,7 +304,7 @@ final class FailoverLoadBalancer implements ReactorServiceInstanceLoadBalancer {
             boolean away = failover.isAtFallback(chosen);
             failover.called(away);
             if (attempts != null) {
-                attempts.chosenBy(failover, balancer(!away).hasUntried(lookup(!away), attempts));
+                attempts.chosenBy(failover, balancer(!away).hasUntried(lookup(!away)));
             }
         }
 

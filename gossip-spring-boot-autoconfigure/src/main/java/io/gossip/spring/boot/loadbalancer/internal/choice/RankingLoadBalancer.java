@@ -3,7 +3,6 @@ package io.gossip.spring.boot.loadbalancer.internal.choice;
 import static java.util.function.Predicate.not;
 
 import io.gossip.runtime.Printable;
-import io.gossip.spring.boot.internal.NonBlockingThreads;
 import io.gossip.spring.boot.loadbalancer.internal.Attempts;
 import io.gossip.spring.boot.loadbalancer.internal.BalancedService;
 import io.gossip.spring.boot.loadbalancer.internal.ConnectionTests.Result;
@@ -50,6 +49,9 @@ import reactor.core.publisher.Mono;
 @SuppressWarnings("rawtypes") // as Spring Cloud declares Request
 public final class RankingLoadBalancer implements ReactorServiceInstanceLoadBalancer {
 
+    /** May answer a call instead if all instances refuse its test, and gets their addresses. */
+    interface Elsewhere extends Function<Set<InstanceAddress>, Mono<Response<ServiceInstance>>> {}
+
     /** Idempotent and without a body, so that every client can repeat them. */
     private static final Set<String> REPEATABLE = Set.of("GET", "HEAD", "OPTIONS", "TRACE");
 
@@ -88,58 +90,49 @@ public final class RankingLoadBalancer implements ReactorServiceInstanceLoadBala
                         .notRouted("Spring Cloud's " + supplier
                                 + " narrows the list of instances first. Remove it, for instance from"
                                 + " spring.cloud.loadbalancer.configurations"));
-        return new Chooser(service, counter, suppliers.isWeighted());
-    }
-
-    Chooser chooser() {
-        return chooser.get();
+        return new Chooser(service, counter, suppliers.traits().weighted());
     }
 
     @Override
     public Mono<Response<ServiceInstance>> choose(Request request) {
-        Attempts attempts = Attempts.of(request);
         Lookup lookup = lookUp(request);
-        return lookup.offered().flatMap(offered -> choose(offered, lookup, attempts, null));
+        return lookup.offered().flatMap(offered -> choose(offered, lookup, null));
     }
 
     Lookup lookUp(Request request) {
         Lookup lookup = suppliers.lookUp(request);
-        return suppliers.hasConstantLists()
+        return suppliers.traits().constantLists()
                 ? lookup
                 : new Lookup(request, lookup.lists().map(service::current));
     }
 
-    /** @param elsewhere may answer a call instead if all instances refuse its test, and gets their addresses; null if nothing can */
+    /** @param elsewhere null if the service has no fallback, or the call must not go there */
     Mono<Response<ServiceInstance>> choose(
-            List<ServiceInstance> offered,
-            Lookup lookup,
-            @Nullable Attempts attempts,
-            @Nullable Function<Set<InstanceAddress>, Mono<Response<ServiceInstance>>> elsewhere) {
+            List<ServiceInstance> offered, Lookup lookup, @Nullable Elsewhere elsewhere) {
         if (offered.isEmpty()) {
-            log.warn(
-                    "No servers available for service: {}",
-                    Printable.of(service.name().toString()));
+            String name = service.name().toString();
+            log.warn("No servers available for service: {}", Printable.of(name));
             return Mono.just(new EmptyResponse());
         }
         // A call has few attempts, and must not spend them all before it learns that it should go elsewhere.
-        boolean testsAll =
-                elsewhere != null && connectivity != null && !tried(attempts).isEmpty();
-        return pick(offered, lookup, tried(attempts))
-                .flatMap(chosen -> testsAll || (needsTest(chosen, lookup.request()) && canWait(attempts))
-                        ? tested(chosen, lookup, attempts, elsewhere)
-                        : Mono.just(response(chosen, lookup, attempts)));
+        boolean isRetry = !lookup.tried().isEmpty();
+        boolean testsAll = isRetry && elsewhere != null && connectivity != null;
+        return pick(offered, lookup)
+                .flatMap(chosen -> testsAll || (needsTest(chosen, lookup.request()) && lookup.canWait())
+                        ? tested(chosen, lookup, elsewhere)
+                        : Mono.just(response(chosen, lookup)));
     }
 
     /** One of the best instances that the call has not been sent to and that does not refuse a test; empty if there is none. */
-    Mono<Response<ServiceInstance>> chooseTested(Lookup lookup, @Nullable Attempts attempts) {
-        return untried(lookup, tried(attempts))
-                .flatMap(first -> firstNotRefusing(first, lookup, new HashSet<>(tried(attempts))))
-                .map(instance -> response(instance, lookup, attempts));
+    Mono<Response<ServiceInstance>> chooseTested(Lookup lookup) {
+        return untried(lookup, lookup.tried())
+                .flatMap(first -> firstNotRefusing(first, lookup, new HashSet<>(lookup.tried())))
+                .map(instance -> response(instance, lookup));
     }
 
     /** Finds out, on each subscription, whether an instance is left for another attempt. */
-    Mono<Boolean> hasUntried(Lookup lookup, Attempts attempts) {
-        return Mono.defer(() -> untried(lookup, attempts.tried()).hasElement());
+    Mono<Boolean> hasUntried(Lookup lookup) {
+        return Mono.defer(() -> untried(lookup, lookup.tried()).hasElement());
     }
 
     /** Whether a call must not go to an instance, or cannot reach it. */
@@ -147,25 +140,22 @@ public final class RankingLoadBalancer implements ReactorServiceInstanceLoadBala
         return hints.bars(instance, request) || service.alive().rulesOut(instance);
     }
 
-    static Set<InstanceAddress> tried(@Nullable Attempts attempts) {
-        return attempts == null ? Set.of() : attempts.tried();
-    }
-
-    private Mono<ServiceInstance> pick(List<ServiceInstance> offered, Lookup lookup, Set<InstanceAddress> tried) {
+    private Mono<ServiceInstance> pick(List<ServiceInstance> offered, Lookup lookup) {
         Request request = lookup.request();
-        if (!suppliers.isRanked()) {
+        if (!suppliers.traits().ranked()) {
             service.refresh();
         }
         String key = service.keyOf(request);
-        Ranking ranking = ranking(request, tried);
-        boolean hasSession = offered.size() == 1 && suppliers.isSticky();
-        Choice choice = chooser().choose(offered, new Call(ranking, key, isIdempotent(request), hasSession));
+        Ranking ranking = ranking(request, lookup.tried());
+        boolean hasSession = offered.size() == 1 && suppliers.traits().sticky();
+        Call call = new Call(ranking, key, isIdempotent(request), hasSession);
+        Choice choice = chooser.get().choose(offered, call);
         if (choice == null) {
-            return lookup.best(offered, ranking).map(best -> chooser().oneOf(best, key));
+            return lookup.best(offered, ranking).map(best -> chooser.get().oneOf(best, key));
         }
-        return choice.leaving() == null
+        return choice.leaves() == null
                 ? Mono.just(choice.instance())
-                : beyond(offered, lookup, tried).map(choice::given);
+                : beyond(offered, lookup).map(far -> chooser.get().leave(choice, offered, call, far));
     }
 
     static boolean isIdempotent(Request request) {
@@ -176,11 +166,10 @@ public final class RankingLoadBalancer implements ReactorServiceInstanceLoadBala
     }
 
     /** The usable instances that the suppliers would offer without those that they prefer. */
-    private Mono<List<ServiceInstance>> beyond(
-            List<ServiceInstance> offered, Lookup lookup, Set<InstanceAddress> tried) {
-        Set<InstanceAddress> hidden = new HashSet<>(tried);
+    private Mono<List<ServiceInstance>> beyond(List<ServiceInstance> offered, Lookup lookup) {
+        Set<InstanceAddress> hidden = new HashSet<>(lookup.tried());
         offered.forEach(instance -> hidden.add(InstanceAddress.of(instance)));
-        Ranking ranking = service.alive().after(hidden).barring(instance -> hints.bars(instance, lookup.request()));
+        Ranking ranking = service.alive().after(hidden, any -> hints.bars(any, lookup.request()));
         return lookup.ranked(ranking)
                 .map(all -> all.stream()
                         .filter(any -> !ranking.avoids(any) && !service.isDrained(any))
@@ -188,17 +177,17 @@ public final class RankingLoadBalancer implements ReactorServiceInstanceLoadBala
     }
 
     private Ranking ranking(Request request, Set<InstanceAddress> tried) {
-        return (service.keyOf(request) == null ? service.ranking() : service.alive())
-                .after(tried)
-                .barring(instance -> hints.bars(instance, request));
+        Ranking usual = service.keyOf(request) == null ? service.ranking() : service.alive();
+        return usual.after(tried, any -> hints.bars(any, request));
     }
 
-    private Response<ServiceInstance> response(ServiceInstance instance, Lookup lookup, @Nullable Attempts attempts) {
+    private Response<ServiceInstance> response(ServiceInstance instance, Lookup lookup) {
+        Attempts attempts = lookup.attempts();
         if (attempts != null) {
             if (attempts.isRepeated()) {
                 service.countRepeatedCall();
             }
-            attempts.add(instance, hasUntried(lookup, attempts));
+            attempts.add(instance, hasUntried(lookup));
         }
         suppliers.selected(instance);
         service.called(instance, service.keyOf(lookup.request()) != null);
@@ -216,30 +205,22 @@ public final class RankingLoadBalancer implements ReactorServiceInstanceLoadBala
         return webSocket || (!REPEATABLE.contains(call.getHttpMethod().name()) && connectivity.needsTest(instance));
     }
 
-    /** On an event loop, waiting for a test moves the call to another thread. */
-    static boolean canWait(@Nullable Attempts attempts) {
-        return !NonBlockingThreads.includeCurrent() || (attempts != null && attempts.mayChangeThread());
-    }
-
     /**
      * Keeps the instance unless another one does better, and does not avoid it for other calls: the client may reach it
      * in another way, through a proxy.
      */
     private Mono<Response<ServiceInstance>> tested(
-            ServiceInstance chosen,
-            Lookup lookup,
-            @Nullable Attempts attempts,
-            @Nullable Function<Set<InstanceAddress>, Mono<Response<ServiceInstance>>> elsewhere) {
-        Set<InstanceAddress> passed = new HashSet<>(tried(attempts));
+            ServiceInstance chosen, Lookup lookup, @Nullable Elsewhere elsewhere) {
+        Set<InstanceAddress> passed = new HashSet<>(lookup.tried());
         return (elsewhere == null ? suppliers.hasChoice() : Mono.just(true))
                 .filter(choice -> choice)
                 .flatMap(choice -> firstNotRefusing(chosen, lookup, passed))
-                .map(instance -> response(instance, lookup, attempts))
+                .map(instance -> response(instance, lookup))
                 .switchIfEmpty(Mono.defer(() -> {
-                    passed.removeAll(tried(attempts));
+                    passed.removeAll(lookup.tried());
                     return elsewhere == null ? Mono.empty() : elsewhere.apply(passed);
                 }))
-                .switchIfEmpty(Mono.fromSupplier(() -> response(chosen, lookup, attempts)));
+                .switchIfEmpty(Mono.fromSupplier(() -> response(chosen, lookup)));
     }
 
     private Mono<ServiceInstance> firstNotRefusing(
@@ -264,6 +245,6 @@ public final class RankingLoadBalancer implements ReactorServiceInstanceLoadBala
                 .flatMap(offered -> lookup.best(offered, ranking))
                 .map(best -> best.stream().filter(not(ranking::hasTried)).toList())
                 .filter(not(List::isEmpty))
-                .map(untried -> chooser().oneOf(untried, service.keyOf(lookup.request())));
+                .map(untried -> chooser.get().oneOf(untried, service.keyOf(lookup.request())));
     }
 }

@@ -52,25 +52,37 @@ final class SupplierChain {
             SameInstancePreferenceServiceInstanceListSupplier.class,
             RequestBasedStickySessionServiceInstanceListSupplier.class);
 
+    /**
+     * @param sticky whether the chain keeps a session with its instance
+     * @param ranked whether it has a place for the ranking, which also refreshes the service for each call
+     * @param weighted whether it repeats each instance according to its weight
+     * @param constantLists whether each list is known to stay as it is, so that it needs no copy. Weighted lists would
+     *     be too long to copy.
+     */
+    record Traits(boolean sticky, boolean ranked, boolean weighted, boolean constantLists, boolean allSpringClouds) {}
+
     private final SingletonSupplier<ServiceInstanceListSupplier> top;
     private final SingletonSupplier<ServiceInstanceListSupplier> rankable;
-    private final SingletonSupplier<Boolean> sticky;
-    private final SingletonSupplier<Boolean> ranked;
-    private final SingletonSupplier<Boolean> allSpringClouds;
-    private final SingletonSupplier<Boolean> constantLists;
+    private final SingletonSupplier<Traits> traits;
 
     SupplierChain(Supplier<ServiceInstanceListSupplier> chain) {
         this.top = SingletonSupplier.of(chain);
         this.rankable = SingletonSupplier.of(this::withGates);
-        this.sticky = SingletonSupplier.of(() -> has(RequestBasedStickySessionServiceInstanceListSupplier.class));
-        this.ranked = SingletonSupplier.of(() -> has(PreferredInstanceListSupplier.class));
-        this.allSpringClouds = SingletonSupplier.of(() -> links().stream().allMatch(SupplierChain::isSpringClouds));
-        this.constantLists = SingletonSupplier.of(() -> isOurs(kinds().get(0)) || isWeighted());
+        this.traits = SingletonSupplier.of(() -> new Traits(
+                has(RequestBasedStickySessionServiceInstanceListSupplier.class),
+                has(PreferredInstanceListSupplier.class),
+                has(WeightedServiceInstanceListSupplier.class),
+                has(WeightedServiceInstanceListSupplier.class) || isOurs(kinds().get(0)),
+                links().stream().allMatch(SupplierChain::isSpringClouds)));
+    }
+
+    Traits traits() {
+        return traits.obtain();
     }
 
     /** Call this on the thread of the caller. Spring Cloud's suppliers read no thread-local values, so they may also be asked later. */
     Lookup lookUp(Request request) {
-        if (!allSpringClouds.obtain()) {
+        if (!traits().allSpringClouds) {
             return new Lookup(request, rankable.obtain().get(request));
         }
         Flux<List<ServiceInstance>> usual = top.obtain().get(request);
@@ -78,16 +90,6 @@ final class SupplierChain {
                 request,
                 Flux.deferContextual(context ->
                         context.hasKey(Ranking.class) ? rankable.obtain().get(request) : usual));
-    }
-
-    /** Whether the chain repeats each instance according to its weight. */
-    boolean isWeighted() {
-        return has(WeightedServiceInstanceListSupplier.class);
-    }
-
-    /** Whether each list is known to stay as it is, so that it needs no copy. Weighted lists would be too long to copy. */
-    boolean hasConstantLists() {
-        return constantLists.obtain();
     }
 
     /** The name of a supplier that hides instances from all calls, whatever their key and the load of the zones. */
@@ -101,16 +103,6 @@ final class SupplierChain {
 
     private static boolean isOurs(Class<?> supplier) {
         return supplier.getPackageName().equals(PreferredInstanceListSupplier.class.getPackageName());
-    }
-
-    /** Whether the chain keeps a session with its instance. */
-    boolean isSticky() {
-        return sticky.obtain();
-    }
-
-    /** Whether the chain has a place for the ranking, which also refreshes the service for each call. */
-    boolean isRanked() {
-        return ranked.obtain();
     }
 
     /** The classes that decide which instances a first attempt may go to, from the top of the chain. */
@@ -155,7 +147,7 @@ final class SupplierChain {
     /** Goes up the chain, puts a gate below each preference, and a bypass around each cache above one. */
     private ServiceInstanceListSupplier withGates() {
         List<ServiceInstanceListSupplier> links = links();
-        if (isRanked()) {
+        if (traits().ranked) {
             return top.obtain();
         }
         ServiceInstanceListSupplier below = links.get(links.size() - 1);
@@ -163,12 +155,12 @@ final class SupplierChain {
         for (int i = links.size() - 2; i >= 0; i--) {
             ServiceInstanceListSupplier link = links.get(i);
             if (PREFERENCES.contains(link.getClass())) {
-                setDelegate(link, new Gate(link, below));
+                setDelegate(link, gate(link, below));
                 gated = true;
-            } else if (below instanceof Bypass && isSpringClouds(link)) {
+            } else if (below instanceof Link && isSpringClouds(link)) {
                 setDelegate(link, below);
             }
-            below = gated && link instanceof CachingServiceInstanceListSupplier cache ? new Bypass(cache) : link;
+            below = gated && link instanceof CachingServiceInstanceListSupplier cache ? bypass(cache) : link;
         }
         return below;
     }
@@ -188,21 +180,44 @@ final class SupplierChain {
         }
     }
 
+    /** Hides bad instances from a preference if it would offer no others. */
+    private static Link gate(ServiceInstanceListSupplier preference, ServiceInstanceListSupplier below) {
+        return new Link(
+                below,
+                (ranking, usual, ask) -> first(() -> ask.apply(preference))
+                        .contextWrite(context -> context.delete(Ranking.class))
+                        .flatMapMany(preferred -> usual.map(all -> hideIfBad(preferred, all, ranking))));
+    }
+
+    /** Judges the delegate's objects, because the preference may have kept one with outdated reports. */
+    private static List<ServiceInstance> hideIfBad(
+            List<ServiceInstance> preferred, List<ServiceInstance> all, Ranking ranking) {
+        return all.stream().filter(preferred::contains).allMatch(ranking::avoids) ? ranking.best(all) : all;
+    }
+
+    /** Goes around a cache, which must neither answer for one call nor store what is ranked for it. */
+    private static Link bypass(CachingServiceInstanceListSupplier cache) {
+        return new Link(cache, (ranking, usual, ask) -> cache.getDelegate().get());
+    }
+
+    /** Asks a supplier in the way that a link was asked, but perhaps on another thread. */
+    private interface Question extends Function<ServiceInstanceListSupplier, Flux<List<ServiceInstance>>> {}
+
+    private interface RankedAnswer {
+
+        /** @param usual the answer of the link's delegate */
+        Flux<List<ServiceInstance>> to(Ranking ranking, Flux<List<ServiceInstance>> usual, Question ask);
+    }
+
     /** Asks its delegate as usual, unless the look-up has a ranking. */
-    private abstract static class Link extends DelegatingServiceInstanceListSupplier {
+    private static final class Link extends DelegatingServiceInstanceListSupplier {
 
-        Link(ServiceInstanceListSupplier delegate) {
+        private final RankedAnswer ranked;
+
+        Link(ServiceInstanceListSupplier delegate, RankedAnswer ranked) {
             super(delegate);
+            this.ranked = ranked;
         }
-
-        /**
-         * @param usual the answer of the delegate
-         * @param ask asks a supplier in the way that this one was asked, but perhaps on another thread
-         */
-        abstract Flux<List<ServiceInstance>> ranked(
-                Ranking ranking,
-                Flux<List<ServiceInstance>> usual,
-                Function<ServiceInstanceListSupplier, Flux<List<ServiceInstance>>> ask);
 
         @Override
         public Flux<List<ServiceInstance>> get() {
@@ -214,59 +229,10 @@ final class SupplierChain {
             return answer(supplier -> supplier.get(request));
         }
 
-        private Flux<List<ServiceInstance>> answer(
-                Function<ServiceInstanceListSupplier, Flux<List<ServiceInstance>>> ask) {
+        private Flux<List<ServiceInstance>> answer(Question ask) {
             Flux<List<ServiceInstance>> usual = ask.apply(delegate); // at once, since it may read thread-local values
-            return Flux.deferContextual(context -> {
-                Ranking ranking = context.getOrDefault(Ranking.class, null);
-                return ranking == null ? usual : ranked(ranking, usual, ask);
-            });
-        }
-    }
-
-    /** Hides bad instances from a preference if it would offer no others. */
-    private static final class Gate extends Link {
-
-        private final ServiceInstanceListSupplier preference;
-
-        Gate(ServiceInstanceListSupplier preference, ServiceInstanceListSupplier delegate) {
-            super(delegate);
-            this.preference = preference;
-        }
-
-        @Override
-        Flux<List<ServiceInstance>> ranked(
-                Ranking ranking,
-                Flux<List<ServiceInstance>> usual,
-                Function<ServiceInstanceListSupplier, Flux<List<ServiceInstance>>> ask) {
-            return first(() -> ask.apply(preference))
-                    .contextWrite(context -> context.delete(Ranking.class))
-                    .flatMapMany(preferred -> usual.map(all -> hideIfBad(preferred, all, ranking)));
-        }
-
-        /** Judges the delegate's objects, because the preference may have kept one with outdated reports. */
-        private static List<ServiceInstance> hideIfBad(
-                List<ServiceInstance> preferred, List<ServiceInstance> all, Ranking ranking) {
-            return all.stream().filter(preferred::contains).allMatch(ranking::avoids) ? ranking.best(all) : all;
-        }
-    }
-
-    /** Goes around a cache, which must neither answer for one call nor store what is ranked for it. */
-    private static final class Bypass extends Link {
-
-        private final CachingServiceInstanceListSupplier cache;
-
-        Bypass(CachingServiceInstanceListSupplier cache) {
-            super(cache);
-            this.cache = cache;
-        }
-
-        @Override
-        Flux<List<ServiceInstance>> ranked(
-                Ranking ranking,
-                Flux<List<ServiceInstance>> usual,
-                Function<ServiceInstanceListSupplier, Flux<List<ServiceInstance>>> ask) {
-            return cache.getDelegate().get();
+            return Flux.deferContextual(context ->
+                    context.hasKey(Ranking.class) ? ranked.to(context.get(Ranking.class), usual, ask) : usual);
         }
     }
 }

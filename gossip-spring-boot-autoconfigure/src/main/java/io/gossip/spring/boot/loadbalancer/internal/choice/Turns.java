@@ -1,8 +1,9 @@
 package io.gossip.spring.boot.loadbalancer.internal.choice;
 
-import java.util.function.BiPredicate;
 import io.gossip.spring.boot.internal.SelfReport;
+import io.gossip.spring.boot.loadbalancer.internal.InstanceAddress;
 import io.gossip.spring.boot.loadbalancer.internal.ListCache;
+import io.gossip.spring.boot.loadbalancer.internal.sickness.Judge;
 import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.IntSupplier;
@@ -23,9 +24,9 @@ final class Turns {
     private static final double GOLDEN_RATIO = 0.618_033_988_749_895;
 
     private final IntSupplier counter;
-    private final IntSupplier orders;
+    private final Judge<InstanceAddress> judge;
     private final boolean weights;
-    private final BiPredicate<ServiceInstance, ServiceInstance> standsIn;
+    private final boolean standIns;
     private final ToDoubleFunction<ServiceInstance> share;
 
     /** No share is larger, so an instance with this one need not be compared with the others. */
@@ -37,15 +38,15 @@ final class Turns {
 
     /**
      * @param counter returns the number of the next turn; consecutive numbers make a round robin
-     * @param orders returns another random number whenever the order should change
+     * @param judge tells when the order should change, and which instance is less busy
      * @param weights whether weights count, and not just warm-ups
-     * @param standsIn whether its first instance should take the turn of the second
+     * @param standIns whether another instance may take a turn
      */
-    Turns(IntSupplier counter, IntSupplier orders, boolean weights, BiPredicate<ServiceInstance, ServiceInstance> standsIn) {
+    Turns(IntSupplier counter, Judge<InstanceAddress> judge, boolean weights, boolean standIns) {
         this.counter = counter;
-        this.orders = orders;
+        this.judge = judge;
         this.weights = weights;
-        this.standsIn = standsIn;
+        this.standIns = standIns;
         this.share =
                 weights ? any -> (double) SelfReport.weightOf(any) * SelfReport.warmthOf(any) : SelfReport::warmthOf;
         this.fullShare = weights ? Double.POSITIVE_INFINITY : SelfReport.NONE.warmth();
@@ -66,9 +67,7 @@ final class Turns {
             ServiceInstance instance = instances.get(place);
             if (takesPart(instance, instances, turn / size, place) && accepts.test(instance)) {
                 ServiceInstance other = instances.get((place + 1 + turn / size % (size - 1)) % size);
-                return standsIn.test(other, instance) && shareOf(other) == shareOf(instance) && accepts.test(other)
-                        ? other
-                        : instance;
+                return standsIn(other, instance) && accepts.test(other) ? other : instance;
             }
         }
         return null;
@@ -87,11 +86,17 @@ final class Turns {
         return weights ? instances.stream().mapToDouble(SelfReport::weightOf).sum() : instances.size();
     }
 
+    private boolean standsIn(ServiceInstance other, ServiceInstance turn) {
+        return standIns
+                && judge.isLessBusy(InstanceAddress.of(other), InstanceAddress.of(turn))
+                && shareOf(other) == shareOf(turn);
+    }
+
     /** Changes the order only between two rounds, so that each instance still has one turn in each. */
     private int place(int inRound, int size) {
         int shift = offset;
-        if (inRound == 0 && order != orders.getAsInt()) {
-            int next = orders.getAsInt();
+        if (inRound == 0 && order != judge.order()) {
+            int next = judge.order();
             order = next;
             // A retry of the application expects another instance than the last one. Two instances leave no choice.
             shift = size == 2 ? Math.floorMod(next, 2) : (shift + Math.floorMod(next, size - 1)) % size;

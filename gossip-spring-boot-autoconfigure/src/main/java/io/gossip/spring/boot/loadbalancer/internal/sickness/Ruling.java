@@ -9,6 +9,6 @@ import java.util.Set;
  * @param avoided the instances that they avoid, and why
  * @param unready those of them that have never been healthy, and so do not count as a part of the service
  * @param spreads whether they are spread over all zones
- * @param paused the troubles for which no instance is avoided, because that has not paid
+ * @param paused the reasons for which no instance is avoided, because that has not paid
  */
-public record Ruling<K>(Map<K, Trouble> avoided, Set<K> unready, boolean spreads, Set<Trouble> paused) {}
+public record Ruling<K>(Map<K, Reason> avoided, Set<K> unready, boolean spreads, Set<Reason> paused) {}

@@ -12,8 +12,9 @@ final class Workload {
     private final Results losses = new Results();
     private int onTime;
     private int overdue;
+
+    /** Written last and read first, so that readers see the losses too. */
     private volatile int openCalls;
-    private volatile double lossRate;
 
     void started() {
         count(onTime + 1, overdue);
@@ -26,7 +27,6 @@ final class Workload {
     /** @param lost whether the call has not succeeded, for whatever reason */
     void ended(boolean late, boolean lost) {
         losses.add(lost);
-        lossRate = losses.rateAmongLast(Long.SIZE);
         count(late ? onTime : onTime - 1, late ? Math.max(0, overdue - 1) : 0);
     }
 
@@ -36,7 +36,7 @@ final class Workload {
 
     /** An instance that fails or rejects calls at once has few open ones, so it must not have lost more either. */
     boolean isLighterThan(Workload other) {
-        return openCalls < other.openCalls && lossRate <= other.lossRate;
+        return openCalls < other.openCalls && losses.rateAmongLast(Long.SIZE) <= other.losses.rateAmongLast(Long.SIZE);
     }
 
     private void count(int onTime, int overdue) {

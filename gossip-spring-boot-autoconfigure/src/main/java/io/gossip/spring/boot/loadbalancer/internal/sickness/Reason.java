@@ -1,8 +1,8 @@
-package io.gossip.spring.boot.loadbalancer.internal;
+package io.gossip.spring.boot.loadbalancer.internal.sickness;
 
 import java.util.Locale;
 
-/** Why calls avoid an instance. */
+/** Why calls avoid an instance, or leave their zone. */
 public enum Reason {
     /** It refuses connections, or its process has ended. */
     REFUSING("it refuses connections"),
@@ -10,10 +10,13 @@ public enum Reason {
     SUSPECTED("the cluster suspects it of having failed"),
     /** It says that its health check fails. */
     UNHEALTHY("its health check fails"),
-    /** Its calls end in server errors, timeouts or broken connections. */
+    /** Far more of its calls fail than those of the other instances. */
     FAILING("its calls fail"),
-    /** Its calls stay open much longer than is usual for the service. */
-    SLOW("its calls take much longer than usual");
+    /** Far more of its calls are late than those of the other instances. */
+    SLOW("its calls take much longer than usual"),
+
+    /** The instances that the caller prefers are sick as a whole, so those of the other zones share their calls. */
+    ZONE("its instances in this zone fail, hang or are full");
 
     private final String explanation;
 
@@ -21,7 +24,7 @@ public enum Reason {
         this.explanation = explanation;
     }
 
-    String explanation() {
+    public String explanation() {
         return explanation;
     }
 
