@@ -51,6 +51,9 @@ public final class FakeChannel extends LoadBalancer.Helper {
 
     MethodDescriptor<?, ?> method = method(MethodDescriptor.MethodType.UNARY);
 
+    /** How many the policy has built. */
+    int pickers;
+
     private final BalancedService service;
     private final IntFunction<ConnectivityState> states;
     private final Map<Integer, Link> links = new HashMap<>();
@@ -151,6 +154,7 @@ public final class FakeChannel extends LoadBalancer.Helper {
     @Override
     public void updateBalancingState(ConnectivityState state, SubchannelPicker next) {
         picker = next;
+        pickers++;
     }
 
     @Override

@@ -74,6 +74,31 @@ class GossipNameResolverTest {
     }
 
     @Test
+    void givesOurPolicyNothingAfterAChangeOfAnotherService() {
+        hasOurPolicy = true;
+        useFallback();
+        instances = List.of(member(1));
+        start("gossip:///billing");
+        answers.clear();
+
+        instances = List.of(member(1));
+        heartbeat();
+        assertThat(answers).isEmpty();
+
+        instances = List.of(new GossipServiceInstance(new io.gossip.discovery.ServiceInstance(
+                "id1",
+                "billing",
+                "10.0.0.1",
+                8080,
+                false,
+                Map.of("gRPC_port", "9090", SelfReport.WARMTH, "25"),
+                "node-1",
+                false)));
+        heartbeat();
+        assertThat(answers).hasSize(1);
+    }
+
+    @Test
     void aUsableInstanceDoesNotWaitForTheLookupOfTheFallback() {
         useFallback();
         instances = List.of(member(1));

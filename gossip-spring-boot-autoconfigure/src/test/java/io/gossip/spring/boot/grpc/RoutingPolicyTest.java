@@ -53,6 +53,27 @@ class RoutingPolicyTest {
         assertThat(calls(4)).containsExactlyInAnyOrder(1, 1, 2, 2);
     }
 
+    /** Each picker takes linear time, so their number must not grow with that of the connections. */
+    @ParameterizedTest
+    @ValueSource(ints = {200, 1_000})
+    void buildsFewPickersWhileManyConnectionsOpenOneAfterAnother(int connections) {
+        IntStream.rangeClosed(1, connections).forEach(port -> states.put(port, CONNECTING));
+        start(
+                List.of(),
+                IntStream.rangeClosed(1, connections)
+                        .mapToObj(port -> instance(port))
+                        .toArray(ServiceInstance[]::new));
+
+        for (int port = 1; port <= connections; port++) {
+            connection(port, READY);
+            channel.pass(1);
+        }
+        channel.pass(10);
+
+        assertThat(channel.pickers).isLessThan(110);
+        assertThat(calls(connections)).doesNotContain(WAITS, FAILS).doesNotHaveDuplicates();
+    }
+
     @Test
     void followsWarmUps() {
         start(List.of(), instance(1), instance(2, Map.of(SelfReport.WARMTH, "25")));

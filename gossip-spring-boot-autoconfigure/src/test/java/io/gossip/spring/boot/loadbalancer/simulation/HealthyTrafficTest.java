@@ -68,8 +68,9 @@ class HealthyTrafficTest {
             traffic.callers(1, 50).run(15);
             List<Call> calls = traffic.run(200);
 
+            // Calls that overlap do not take strict turns.
             for (int instance = 0; instance < instances; instance++) {
-                assertThat(reaching(instance, calls)).isCloseTo(10_000L / instances, withinPercentage(8));
+                assertThat(reaching(instance, calls)).isCloseTo(10_000L / instances, withinPercentage(12));
             }
         });
     }

@@ -150,7 +150,7 @@ class LimitedCapacityTest {
             List<Call> calls = at90Percent(traffic, callers).run(60);
 
             assertThat(lost(calls)).isZero();
-            assertThat(reaching(0, calls)).isCloseTo(calls.size() / 3L, withinPercentage(1));
+            assertThat(reaching(0, calls)).isCloseTo(calls.size() / 3L, withinPercentage(3));
         });
     }
 

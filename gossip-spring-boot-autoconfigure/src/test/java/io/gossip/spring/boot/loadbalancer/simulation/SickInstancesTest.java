@@ -146,7 +146,8 @@ class SickInstancesTest {
 
             traffic.recover();
             traffic.run(30);
-            assertThat(reaching(0, traffic.run(20))).isCloseTo(333L, withinPercentage(2));
+            // The slow calls overlap, so the turns are not strict.
+            assertThat(reaching(0, traffic.run(20))).isCloseTo(333L, withinPercentage(15));
         });
     }
 

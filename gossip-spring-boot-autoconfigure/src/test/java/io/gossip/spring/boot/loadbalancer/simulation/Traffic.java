@@ -73,6 +73,8 @@ final class Traffic {
     double keyed;
 
     Caller.Factory balancers = HttpCaller::new;
+    List<String> avoidSickExcept = List.of();
+    boolean avoidSick = true;
     boolean grpc;
     boolean idempotent = true;
     boolean reporting = true;
@@ -175,9 +177,9 @@ final class Traffic {
                 true,
                 true,
                 true,
-                true,
+                avoidSick,
                 weighted,
-                List.of(),
+                avoidSickExcept,
                 zoneOverload,
                 keyed > 0 ? Map.of("inventory", Surroundings.KEY_HEADER) : Map.of(),
                 fallback.isEmpty() ? Map.of() : Map.of("inventory", FALLBACK));

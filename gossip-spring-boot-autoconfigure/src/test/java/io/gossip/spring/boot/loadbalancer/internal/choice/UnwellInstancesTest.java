@@ -167,6 +167,37 @@ class UnwellInstancesTest {
     }
 
     @Test
+    void openCallsDoNotChangeTheSharesInSpringsWeightedChain() {
+        Balancer balancer =
+                balancer(false, WeightedServiceInstanceListSupplier::new, weighing(1, "3"), weighing(2, "1"));
+        shares(balancer, 100);
+        keepBusy(balancer, 1);
+
+        assertThat(shares(balancer, 4)).isEqualTo(Map.of(1, 3L, 2, 1L));
+    }
+
+    @Test
+    void aStickySessionStaysWithABusyInstanceThatNewSessionsPass() {
+        LoadBalancerClientFactory factory = mock();
+        when(factory.getProperties(any())).thenReturn(new LoadBalancerProperties());
+        Balancer balancer = balancer(
+                false,
+                all -> new RequestBasedStickySessionServiceInstanceListSupplier(all, factory),
+                instance(1),
+                instance(2));
+        shares(balancer, 100);
+        keepBusy(balancer, 1);
+        assertThat(List.of(balancer.choose("GET"), balancer.choose("GET"))).containsOnly(2);
+
+        balancer.cookies.add("sc-lb-instance-id", "i1");
+        assertThat(List.of(balancer.choose("GET"), balancer.choose("GET"))).containsOnly(1);
+    }
+
+    private static void keepBusy(Balancer balancer, int port) {
+        balancer.service.started(instance(port), new Object(), false);
+    }
+
+    @Test
     void avoidsASickInstanceInSpringsWeightedChain() {
         Balancer balancer =
                 balancer(false, WeightedServiceInstanceListSupplier::new, weighing(1, "3"), weighing(2, "2"));
