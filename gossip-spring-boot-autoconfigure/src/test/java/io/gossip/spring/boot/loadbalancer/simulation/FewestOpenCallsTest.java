@@ -78,13 +78,13 @@ class FewestOpenCallsTest {
     }
 
     @Test
-    void anAvoidedInstanceTakesNoTurnsOfOthers() {
-        Traffic traffic = traffic(3);
-        traffic.instance(0).report(SelfReport.UNHEALTHY, true);
+    void theOthersKeepEqualSharesWhileAnInstanceIsSick() {
+        Traffic traffic = withASlowerInstance(3);
+        traffic.instance(2).report(SelfReport.UNHEALTHY, true);
         List<Call> calls = traffic.callers(1, 200).run(10);
 
-        assertThat(reaching(0, calls)).isZero();
-        assertThat(percentage(1, calls)).isCloseTo(50, within(3.0));
+        assertThat(reaching(2, calls)).isZero();
+        assertThat(percentage(0, calls)).isCloseTo(50, within(0.5));
     }
 
     @Test

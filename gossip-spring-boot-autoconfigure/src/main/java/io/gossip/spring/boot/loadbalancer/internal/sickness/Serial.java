@@ -15,13 +15,21 @@ final class Serial {
     private final AtomicBoolean busy = new AtomicBoolean();
 
     void run(Runnable task) {
-        waiting.add(task);
+        if (waiting.isEmpty() && busy.compareAndSet(false, true)) {
+            runAndRelease(task);
+        } else {
+            waiting.add(task);
+        }
         while (!waiting.isEmpty() && busy.compareAndSet(false, true)) {
-            try {
-                Objects.requireNonNullElse(waiting.poll(), () -> {}).run();
-            } finally {
-                busy.set(false);
-            }
+            runAndRelease(Objects.requireNonNullElse(waiting.poll(), () -> {}));
+        }
+    }
+
+    private void runAndRelease(Runnable task) {
+        try {
+            task.run();
+        } finally {
+            busy.set(false);
         }
     }
 }

@@ -13,7 +13,7 @@ final class Workload {
     private int onTime;
     private int overdue;
 
-    /** Written last and read first, so that readers see the losses too. */
+    /** Written last and read first, so that readers also see how earlier calls have ended. */
     private volatile int openCalls;
 
     void started() {
