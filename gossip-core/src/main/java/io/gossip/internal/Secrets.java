@@ -3,6 +3,7 @@ package io.gossip.internal;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -31,6 +32,11 @@ public final class Secrets {
     /** As in the query of a URL, and in a connection string. */
     private static final Pattern PARAMETER = Pattern.compile("([?&;] ?([\\w.-]+)=)[^&;]*");
 
+    /** The cluster page masks thousands of tags for each request, and they have few different names. */
+    private static final Map<String, Boolean> KNOWN_NAMES = new ConcurrentHashMap<>();
+
+    private static final int MAX_KNOWN_NAMES = 256;
+
     private Secrets() {}
 
     /**
@@ -53,14 +59,28 @@ public final class Secrets {
      * @return a mask if the name looks secret, and otherwise the value without the passwords in URLs and connection strings
      */
     public static String mask(String name, String value) {
-        if (NAME.matcher(name).find()) {
+        if (looksSecret(name)) {
             return MASK;
+        }
+        if (value.indexOf('=') < 0 && !value.contains("://")) {
+            return value; // it has neither a parameter nor a URL
         }
         String[] parts = AFTER_SCHEME.split(value, -1);
         for (int i = 1; i < parts.length; i++) {
             parts[i] = USER_AND_PASSWORD.matcher(parts[i]).replaceFirst("$1" + MASK + "@");
         }
         return Stream.of(parts).map(Secrets::maskParameters).collect(Collectors.joining());
+    }
+
+    private static boolean looksSecret(String name) {
+        Boolean secret = KNOWN_NAMES.get(name);
+        if (secret == null) {
+            secret = NAME.matcher(name).find();
+            if (KNOWN_NAMES.size() < MAX_KNOWN_NAMES) {
+                KNOWN_NAMES.put(name, secret);
+            }
+        }
+        return secret;
     }
 
     private static String maskParameters(String text) {

@@ -19,6 +19,8 @@ import io.gossip.runtime.Subscription;
 import io.gossip.serf.internal.Attachment;
 import io.gossip.serf.internal.Attachment.Kind;
 import io.gossip.serf.internal.Attachments;
+import io.gossip.serf.internal.CallReport;
+import io.gossip.serf.internal.CallReports;
 import io.gossip.serf.internal.attachment.AttachmentTracker;
 import io.gossip.serf.internal.listener.Subscriptions;
 import io.gossip.serf.internal.listener.Suspicions;
@@ -40,6 +42,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -93,6 +96,7 @@ public final class Serf implements AutoCloseable {
                     attached);
             this.watch = node.memberlist().layer().watchProcesses();
             this.tracker = node.attachments();
+            node.callQueries().onQuestion(() -> outbox.run(this::reportCalls));
             this.inbox = new Inbox(environment.loop(), outbox, done -> {
                 tracker.stop();
                 join.over().complete(null);
@@ -172,6 +176,20 @@ public final class Serf implements AutoCloseable {
                     })));
         }
 
+        /** Runs on the dispatcher. The questions that wait must end even if the report fails. */
+        private void reportCalls() {
+            CallReport report = null;
+            try {
+                report = callReports.own.get();
+            } finally {
+                CallReport answer = report;
+                var unused = inbox.submit(promise -> {
+                    node.callQueries().answer(answer);
+                    promise.complete(null);
+                });
+            }
+        }
+
         private void eventFolded() {
             node.memberlist().eventFolded();
         }
@@ -227,6 +245,23 @@ public final class Serf implements AutoCloseable {
         }
     }
 
+    /** Follows the node from one run to the next. */
+    private final class CurrentCallReports implements CallReports {
+
+        private volatile Supplier<@Nullable CallReport> own = () -> null;
+
+        @Override
+        public void answerWith(Supplier<@Nullable CallReport> own) {
+            this.own = own;
+        }
+
+        @Override
+        public CompletableFuture<Map<String, CallReport>> ask(List<String> members) {
+            return submit((engine, promise) -> engine.node.callQueries().ask(members, promise::complete));
+        }
+    }
+
+    private final CurrentCallReports callReports = new CurrentCallReports();
     private final Attachments<Member> attachments = new CurrentAttachments();
     private final ProcessWatch processWatch = new CurrentWatch();
     private final Subscriptions subscriptions;
@@ -722,6 +757,16 @@ public final class Serf implements AutoCloseable {
     @Internal
     public ProcessWatch processWatch() {
         return processWatch;
+    }
+
+    /**
+     * Tells the members which services the application calls, and asks them the same.
+     *
+     * @return the same object for the whole life of this node, also after a {@link #restart}
+     */
+    @Internal
+    public CallReports callReports() {
+        return callReports;
     }
 
     /**

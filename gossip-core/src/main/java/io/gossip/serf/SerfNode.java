@@ -38,6 +38,7 @@ import io.gossip.serf.internal.member.Recorder;
 import io.gossip.serf.internal.message.Broadcasts;
 import io.gossip.serf.internal.message.LamportClock;
 import io.gossip.serf.internal.message.QueryMessage;
+import io.gossip.serf.internal.query.CallQueries;
 import io.gossip.serf.internal.query.KeyQueries;
 import io.gossip.serf.internal.query.Mergers;
 import io.gossip.serf.internal.query.NameVote;
@@ -85,6 +86,7 @@ public final class SerfNode {
     private final KeyQueries keyQueries;
     private final Mergers mergers;
     private final Views views;
+    private final CallQueries callQueries;
     private final NameVote nameVote;
     private final Broadcasts broadcasts;
     private final MemberLifecycle lifecycle;
@@ -192,6 +194,7 @@ public final class SerfNode {
         this.nameVote = new NameVote(name, loop, members, this::ask, outgoingQueries::answer, this::useName);
         boolean measures = reports != MemberlistMetrics.NONE;
         this.views = new Views(config, loop, members, random, outgoingQueries, memberlist::healthScore, measures);
+        this.callQueries = new CallQueries(members, outgoingQueries, layer, limiter);
         this.mergers = new Mergers(loop, members, query -> ask(query, result -> {}), layer);
         this.leaveCheck = new LeaveCheck(loop, clock, members, outgoingQueries::send);
 
@@ -372,6 +375,11 @@ public final class SerfNode {
     /** Compares what the members know. */
     Views views() {
         return views;
+    }
+
+    /** Asks the members about their calls, and answers them. */
+    CallQueries callQueries() {
+        return callQueries;
     }
 
     /**
@@ -600,6 +608,7 @@ public final class SerfNode {
         keyQueries.receive(query);
         nameVote.receive(query);
         views.receive(query);
+        callQueries.receive(query);
     }
 
     private void acknowledge(QueryMessage query, Bytes ack) {

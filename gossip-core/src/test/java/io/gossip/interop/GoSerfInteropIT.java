@@ -12,6 +12,8 @@ import io.gossip.serf.Member;
 import io.gossip.serf.MemberEvent;
 import io.gossip.serf.MemberStatus;
 import io.gossip.serf.SerfEvent;
+import io.gossip.serf.internal.CallReport;
+import io.gossip.wire.Bytes;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -106,6 +108,25 @@ class GoSerfInteropIT {
         watch.keep("java-1");
         within(JOINING).until(() -> watch.isOpen("java-1") && status(caller, "go-1") == MemberStatus.ALIVE);
         assertThat(watch.isOpen("go-1") || watch.isGone("go-1")).isFalse();
+        assertThat(go.complaints()).isEmpty();
+    }
+
+    @Test
+    void askingForCallsMakesNoAgentComplain() {
+        GoAgent go = go("go-1");
+        GossipNode caller = java("java-1", Map.of(), go.address());
+        GossipNode page = java("java-2", Map.of(), go.address());
+        caller.serf().callReports().answerWith(() -> new CallReport("shop", true, 0, List.of()));
+        within(JOINING)
+                .untilAsserted(() -> assertThat(page.serf()
+                                .callReports()
+                                .ask(List.of("go-1", "java-1"))
+                                .join())
+                        .containsOnlyKeys("java-1"));
+
+        // The agent has read all earlier packets when it logs this event.
+        page.serf().sendEvent("asked", Bytes.EMPTY).join();
+        within(JOINING).until(() -> go.log().stream().anyMatch(line -> line.contains("user-event: asked")));
         assertThat(go.complaints()).isEmpty();
     }
 

@@ -106,6 +106,7 @@ class EndpointsReferenceTest {
 
     private void putCluster() {
         putFields("", ResolvableType.forClass(GossipEndpoint.ClusterDescriptor.class));
+        putFields("", ResolvableType.forClass(Code.type(ACTUATE + "PageState$CallsDescriptor")));
         page.putAll("reason", Code.words(Cause.Reason.class));
         page.put("node-states", codes(Code.words(node.state().getDeclaringClass()), "or"));
         page.put("member-states", codes(Code.words(MemberStatus.class), "or"));

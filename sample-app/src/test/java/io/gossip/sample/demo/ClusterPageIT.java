@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import com.sun.net.httpserver.HttpServer;
 import io.gossip.Gossip;
 import io.gossip.GossipNode;
 import io.gossip.Profile;
@@ -13,15 +12,9 @@ import io.gossip.discovery.internal.ProxiedInstances;
 import io.gossip.sample.inventory.InventoryApplication;
 import io.gossip.serf.MemberStatus;
 import io.gossip.serf.Serf;
-import io.gossip.spring.boot.actuate.GossipEndpoint;
 import io.gossip.spring.boot.internal.ImportedService;
 import jakarta.servlet.Filter;
 import jakarta.servlet.http.HttpServletRequest;
-import java.io.ByteArrayInputStream;
-import java.io.InputStream;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -137,9 +130,9 @@ class ClusterPageIT {
             String port = application.getEnvironment().getProperty("local.server.port");
             assertThat(browser.orElseThrow()
                             .domAfter(1_000, "http://127.0.0.1:" + port + "/actuator/gossippage", directory))
-                    .contains("Calls avoid the instance 127.0.0.1:8082 of orders: its health check fails")
-                    .containsPattern("This began \\d+ s ago")
-                    .contains("Look at its endpoint health.")
+                    .contains("orders: unwell fails its health check", ">1 unhealthy<", ">1 up<")
+                    .containsPattern("Calls from inventory began to avoid it \\d+ s ago")
+                    .contains("Look at the instance's endpoint health.", "(unwell) reports that its health check fails")
                     .contains("billing-west: 0 instances from west, up to date, through 1 of 1 agent")
                     .containsPattern(
                             "billing-south: 0 instances from &lt;i&gt;south, stale, last confirmed \\d min ago")
@@ -149,7 +142,7 @@ class ClusterPageIT {
                     .contains("There is no property 'gossip.lable', so it has no effect")
                     .doesNotContain("its-value")
                     .contains("<b>legacy</b>", ">old-client<")
-                    .doesNotContain("Calls avoid the instance 127.0.0.1:8081");
+                    .doesNotContain(">1 avoided<");
         }
     }
 
@@ -212,23 +205,8 @@ class ClusterPageIT {
                     {"name": "web3", "state": "failed", "since": "2030-01-01T12:28:00Z"}],
                   "services": {"%1$s": [{"id": "2", "member": "web2", "uri": "http://web2:80", "state": "failed"}]}}}
                 """.formatted(HOSTILE);
-        HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-        server.createContext("/", exchange -> {
-            String file = exchange.getRequestURI().getPath().replaceAll(".*/", "");
-            try (exchange;
-                    InputStream content = file.equals("state")
-                            ? new ByteArrayInputStream(state.getBytes(StandardCharsets.UTF_8))
-                            : GossipEndpoint.class.getResourceAsStream(file)) {
-                exchange.getResponseHeaders()
-                        .add("Content-Type", file.endsWith(".js") ? "text/javascript" : "text/html");
-                exchange.sendResponseHeaders(200, 0);
-                content.transferTo(exchange.getResponseBody());
-            }
-        });
-        server.start();
-        try {
-            String page = browser.orElseThrow()
-                    .domAfter(1_000, "http://127.0.0.1:" + server.getAddress().getPort() + "/page.html", directory);
+        try (MadeUpPage server = new MadeUpPage(state)) {
+            String page = browser.orElseThrow().domAfter(1_000, server.url(), directory);
 
             assertThat(page)
                     .contains("<title>Two clusters that did not know each other have merged", "<b>A later problem</b>")
@@ -236,8 +214,6 @@ class ClusterPageIT {
                     .contains("' answers over TCP but not over UDP</b>", "callers may miss a new instance")
                     .containsPattern("web2 \\(&lt;img [^)]*\\) and web3 failed")
                     .doesNotContain("<img");
-        } finally {
-            server.stop(0);
         }
     }
 

@@ -58,6 +58,13 @@ class DemoIT {
 
             assertThat(page)
                     .contains("class=\"state sick\">failing<", "was made to fail", "disabled=\"\">Fail</button>");
+
+            String sick = demo.inventories().get(0);
+            within(NOTICE_A_CONDITION)
+                    .untilAsserted(() -> assertThat(browser.orElseThrow()
+                                    .domAfter(1_000, demo.url() + "/actuator/gossippage", directory))
+                            .contains("<title>inventory: " + sick + " fails its calls", ">1 failing<")
+                            .contains("<b>storefront</b>", sick + "</span>: failing"));
         }
     }
 

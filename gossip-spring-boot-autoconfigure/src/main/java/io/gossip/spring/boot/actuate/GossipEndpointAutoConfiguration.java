@@ -1,9 +1,7 @@
 package io.gossip.spring.boot.actuate;
 
 import io.gossip.GossipNode;
-import io.gossip.discovery.internal.ProxiedInstances;
 import io.gossip.internal.Secrets;
-import io.gossip.runtime.Subscription;
 import io.gossip.serf.Serf;
 import io.gossip.spring.boot.GossipAutoConfiguration;
 import io.gossip.spring.boot.GossipProperties;
@@ -11,6 +9,7 @@ import io.gossip.spring.boot.internal.AvoidedInstances;
 import io.gossip.spring.boot.internal.MisspelledProperties;
 import io.gossip.spring.boot.internal.OverloadedZones;
 import io.gossip.spring.boot.internal.ServiceWeight;
+import io.gossip.spring.boot.internal.calls.CallSurvey;
 import io.gossip.spring.boot.internal.node.NodeSupervisor;
 import io.gossip.spring.boot.internal.source.EmergencyFile;
 import io.gossip.spring.boot.internal.source.InstanceSources;
@@ -56,7 +55,8 @@ public final class GossipEndpointAutoConfiguration {
         @Override
         public void registerHints(RuntimeHints hints, @Nullable ClassLoader classLoader) {
             new BindingReflectionHintsRegistrar()
-                    .registerReflectionHints(hints.reflection(), PageState.StateDescriptor.class);
+                    .registerReflectionHints(
+                            hints.reflection(), PageState.StateDescriptor.class, PageState.CallsDescriptor.class);
             GossipPageEndpoint.files().forEach(hints.resources()::registerResource);
             hints.resources().registerPattern(BuildCommit.FILE);
         }
@@ -69,14 +69,24 @@ public final class GossipEndpointAutoConfiguration {
         return new GossipEndpoint(serf, orNone(avoided), sources::describe);
     }
 
+    /** Created for the page and the targets, which are not lazy: it has to see an instance before its withdrawal. */
+    @Bean
+    @Lazy
+    MonitoredInstances gossipMonitoredInstances(GossipNode node) {
+        return MonitoredInstances.of(node);
+    }
+
     /** Needs no exposed endpoint {@code gossip}. Its path can be changed by a property. */
     @Bean
+    @Lazy(false)
     @ConditionalOnAvailableEndpoint
     @Conditional(OnClusterVisibleCondition.Page.class)
     GossipPageEndpoint gossipPageEndpoint(
             GossipNode node,
             GossipProperties properties,
             Environment environment,
+            MonitoredInstances instances,
+            ObjectProvider<CallSurvey> survey,
             ObjectProvider<AvoidedInstances> avoided,
             ObjectProvider<OverloadedZones> zones,
             EmergencyFile emergency,
@@ -86,6 +96,8 @@ public final class GossipEndpointAutoConfiguration {
                 new PageState(
                         node,
                         properties.expectedMembers(),
+                        instances,
+                        survey.getIfAvailable(),
                         orNone(avoided),
                         zones.getIfAvailable(() -> List::of),
                         emergency,
@@ -93,17 +105,11 @@ public final class GossipEndpointAutoConfiguration {
                 path.substring(path.lastIndexOf('/') + 1));
     }
 
-    /** Not lazy: it has to see an instance before that is withdrawn. */
     @Bean
     @Lazy(false)
     @ConditionalOnAvailableEndpoint
     @Conditional(OnClusterVisibleCondition.Targets.class)
-    GossipTargetsEndpoint gossipTargetsEndpoint(GossipNode node) {
-        Serf serf = node.serf();
-        MonitoredInstances instances = new MonitoredInstances(
-                node.catalog()::current, serf::member, new ProxiedInstances(serf)::all, System::nanoTime);
-        Subscription unused = serf.onMembersChanged(instances::update);
-        instances.update();
+    GossipTargetsEndpoint gossipTargetsEndpoint(MonitoredInstances instances) {
         return new GossipTargetsEndpoint(instances);
     }
 

@@ -27,6 +27,7 @@ final class GossipPageEndpoint {
             "page.css", "text/css",
             "page.svg", "image/svg+xml",
             "page.js", SCRIPT,
+            "calls.js", SCRIPT,
             "findings.js", SCRIPT,
             "elements.js", SCRIPT);
 
@@ -50,11 +51,14 @@ final class GossipPageEndpoint {
         return response(read(PAGE).replace("gossippage/", path + "/"), "text/html");
     }
 
-    /** A file that the page needs, or its data as {@code state}; null if there is no such file. */
+    /** A file of the page, its data as {@code state}, or the part for scripts as {@code calls}; else null. */
     @ReadOperation(produces = {"application/json", "text/css", "image/svg+xml", SCRIPT})
     public @Nullable WebEndpointResponse<Object> file(@Selector String file) throws IOException {
         if (file.equals("state")) {
             return response(state.current(), "application/json");
+        }
+        if (file.equals("calls")) {
+            return response(state.awaitCalls(), "application/json");
         }
         String type = FILES.get(file);
         return type == null ? null : response(read(file), type);

@@ -1,10 +1,14 @@
 package io.gossip.spring.boot.actuate;
 
+import io.gossip.GossipNode;
 import io.gossip.discovery.Catalog;
 import io.gossip.discovery.ServiceInstance;
 import io.gossip.discovery.ServiceTags;
 import io.gossip.discovery.internal.ProxiedInstance;
+import io.gossip.discovery.internal.ProxiedInstances;
 import io.gossip.serf.Member;
+import io.gossip.serf.Serf;
+import io.gossip.spring.boot.actuate.InstanceHistory.Condition;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -60,6 +64,7 @@ final class MonitoredInstances {
     /** How many of the offered instances have each address and each id. */
     private final Map<List<Object>, Integer> users = new HashMap<>();
 
+    private final InstanceHistory history = new InstanceHistory();
     private Catalog offered = Catalog.EMPTY;
     private List<Missing> missing = List.of();
 
@@ -72,6 +77,20 @@ final class MonitoredInstances {
         this.members = members;
         this.proxied = proxied;
         this.nanoTime = nanoTime;
+    }
+
+    /** Follows the members of a node from now on. */
+    static MonitoredInstances of(GossipNode node) {
+        Serf serf = node.serf();
+        MonitoredInstances instances = new MonitoredInstances(
+                node.catalog()::current, serf::member, new ProxiedInstances(serf)::all, System::nanoTime);
+        var unused = serf.onMembersChanged(instances::update);
+        instances.update();
+        return instances;
+    }
+
+    InstanceHistory history() {
+        return history;
     }
 
     /** Sorted by service and id. */
@@ -129,16 +148,28 @@ final class MonitoredInstances {
                 count(instance, -1);
                 candidates.add(new Missing(instance, State.UP, nanos));
             });
-            ofChangedServices(now, offered).forEach(instance -> count(instance, 1));
+            ofChangedServices(now, offered).forEach(instance -> {
+                count(instance, 1);
+                history.note(instance, Condition.of(instance));
+            });
             // A successor has the address of an instance, or its id.
             candidates.removeIf(
                     gone -> users.containsKey(address(gone.instance)) || users.containsKey(id(gone.instance)));
             offered = now;
+            if (candidates.stream().anyMatch(gone -> gone.instance.member().isEmpty())) {
+                unwellEurekaClients()
+                        .map(MonitoredInstances::monitored)
+                        .filter(client -> client.state == State.UNREADY && !users.containsKey(id(client.instance)))
+                        .forEach(client -> history.note(client.instance, Condition.WITHDRAWN));
+            }
         }
         missing = candidates.stream()
                 .flatMap(gone -> explain(gone, nanos).stream())
                 .filter(gone -> nanos - gone.nanos < KEPT_FOR.toNanos())
                 .toList();
+        missing.stream()
+                .filter(gone -> gone.state == State.UNREADY)
+                .forEach(gone -> history.note(gone.instance, Condition.WITHDRAWN));
     }
 
     /** The instances of those services of a catalog that differ in another one. */

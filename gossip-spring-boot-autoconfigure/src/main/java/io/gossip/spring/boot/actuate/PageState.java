@@ -8,11 +8,14 @@ import io.gossip.serf.Member;
 import io.gossip.serf.MemberStatus;
 import io.gossip.serf.MemberView;
 import io.gossip.serf.Serf;
+import io.gossip.spring.boot.actuate.GossipEndpoint.ChangeDescriptor;
 import io.gossip.spring.boot.actuate.GossipEndpoint.ClusterDescriptor;
 import io.gossip.spring.boot.internal.AvoidedInstances;
 import io.gossip.spring.boot.internal.ImportedService;
 import io.gossip.spring.boot.internal.OverloadedZones;
 import io.gossip.spring.boot.internal.source.EmergencyFile;
+import io.gossip.spring.boot.internal.calls.CallSurvey;
+import io.gossip.spring.boot.internal.calls.CallTable;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
@@ -24,6 +27,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.actuate.endpoint.OperationResponseBody;
@@ -34,6 +38,15 @@ final class PageState {
     /** The members are asked for their views only so often, however many pages are open. */
     private static final long PAUSE_NANOS = TimeUnit.SECONDS.toNanos(2);
 
+    /** The state grows with the cluster, so the page of a large one is refreshed less often. */
+    private static final long REFRESH_MILLIS_PER_MEMBER = 10;
+
+    private static final long MIN_REFRESH_MILLIS = 500;
+    private static final long MAX_REFRESH_MILLIS = 10_000;
+
+    /** How long a script waits for the members' answers. */
+    private static final Duration MAX_WAIT = Duration.ofSeconds(10);
+
     private static final int MOST_ROUND_TRIPS = 50;
 
     /** A member that joined after a change learned of it much later, which says nothing about the network. */
@@ -43,24 +56,31 @@ final class PageState {
     private final Serf serf;
     private final @Nullable Integer expectedMembers;
     private final GossipEndpoint cluster;
+    private final MonitoredInstances instances;
+    private final @Nullable CallSurvey survey;
     private final OverloadedZones zones;
     private final EmergencyFile emergency;
     private final List<String> misspelled;
-    private long askedAtNanos = System.nanoTime() - PAUSE_NANOS;
+    private long askedAtNanos = System.nanoTime() - TimeUnit.MILLISECONDS.toNanos(MAX_REFRESH_MILLIS);
     private volatile Answers answers = new Answers(List.of(), null);
 
     /**
      * Creates the state without asking any member.
      *
      * @param expectedMembers how many members the cluster should have; null if that is unknown
+     * @param survey null if the application has excluded its auto-configuration
      */
     PageState(
             GossipNode node,
             @Nullable Integer expectedMembers,
+            MonitoredInstances instances,
+            @Nullable CallSurvey survey,
             AvoidedInstances avoided,
             OverloadedZones zones,
             EmergencyFile emergency,
             List<String> misspelled) {
+        this.instances = instances;
+        this.survey = survey;
         this.misspelled = misspelled;
         this.emergency = emergency;
         this.node = node;
@@ -72,7 +92,17 @@ final class PageState {
 
     /** The state with the last answers of the members. Does not wait for new ones. */
     StateDescriptor current() {
-        askMembers();
+        long refreshMillis = Math.max(
+                MIN_REFRESH_MILLIS,
+                Math.min(
+                        MAX_REFRESH_MILLIS,
+                        REFRESH_MILLIS_PER_MEMBER * serf.members().size()));
+        askMembers(Math.max(PAUSE_NANOS, TimeUnit.MILLISECONDS.toNanos(refreshMillis)));
+        if (survey != null) {
+            survey.refresh();
+        }
+        CallsDescriptor calls = calls();
+        boolean isOpening = calls.calls.pending() > calls.calls.answered();
         Answers last = answers;
         return new StateDescriptor(
                 Instant.now(),
@@ -87,7 +117,33 @@ final class PageState {
                 zones.overloads(),
                 imports(),
                 emergency.status(),
-                misspelled);
+                misspelled,
+                calls.calls,
+                calls.troubled,
+                instances.history().changes(),
+                isOpening ? Math.max(MIN_REFRESH_MILLIS, refreshMillis / 5) : refreshMillis);
+    }
+
+    /** For scripts, which ask once: waits until the members that are due have answered. */
+    CallsDescriptor awaitCalls() {
+        long begin = System.nanoTime();
+        while (survey != null && survey.refresh() && System.nanoTime() - begin < MAX_WAIT.toNanos()) {
+            if (Thread.currentThread().isInterrupted()) {
+                break;
+            }
+            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(20));
+        }
+        return calls();
+    }
+
+    private CallsDescriptor calls() {
+        CallSurvey asked = survey;
+        return new CallsDescriptor(
+                asked == null ? CallTable.EMPTY : asked.table(),
+                TroubledInstance.find(
+                        instances.current(),
+                        serf.members(),
+                        member -> asked == null ? null : asked.lastReportOf(member)));
     }
 
     private List<ImportDescriptor> imports() {
@@ -101,9 +157,9 @@ final class PageState {
                 .toList();
     }
 
-    private synchronized void askMembers() {
+    private synchronized void askMembers(long pauseNanos) {
         long now = System.nanoTime();
-        if (now - askedAtNanos < PAUSE_NANOS) {
+        if (now - askedAtNanos < pauseNanos) {
             return;
         }
         askedAtNanos = now;
@@ -133,9 +189,9 @@ final class PageState {
             if (member.status() == MemberStatus.ALIVE) {
                 serf.coordinate(member.name()).ifPresent(coordinate -> known.put(member.name(), coordinate));
             }
-        }
-        if (known.size() > MOST_ROUND_TRIPS) {
-            return null;
+            if (known.size() > MOST_ROUND_TRIPS) {
+                return null;
+            }
         }
         List<List<Double>> millis = new ArrayList<>();
         known.forEach((from, start) -> {
@@ -162,6 +218,8 @@ final class PageState {
      * @param imports the services of other clusters
      * @param emergencyFile what that file does; null while it does not exist
      * @param misspelled a sentence for each property of this application that has no effect
+     * @param changes the last changes of the instances' conditions, the latest first
+     * @param refreshMillis how long the page waits before it asks again
      */
     record StateDescriptor(
             Instant time,
@@ -174,8 +232,15 @@ final class PageState {
             List<OverloadedZones.Overload> overloadedZones,
             List<ImportDescriptor> imports,
             @Nullable String emergencyFile,
-            List<String> misspelled)
+            List<String> misspelled,
+            CallTable calls,
+            List<TroubledInstance> troubled,
+            List<ChangeDescriptor> changes,
+            long refreshMillis)
             implements OperationResponseBody {}
+
+    /** The part of the state that scripts may rely on. */
+    record CallsDescriptor(CallTable calls, List<TroubledInstance> troubled) implements OperationResponseBody {}
 
     /**
      * An imported service.

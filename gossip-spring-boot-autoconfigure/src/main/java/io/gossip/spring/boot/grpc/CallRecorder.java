@@ -7,6 +7,7 @@ import io.grpc.ClientStreamTracer;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
 import io.grpc.Status;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import org.springframework.cloud.client.ServiceInstance;
 
@@ -49,6 +50,8 @@ final class CallRecorder extends ClientStreamTracer.Factory {
 
     private final class Attempt extends ClientStreamTracer {
 
+        private final AtomicBoolean ended = new AtomicBoolean();
+
         @Override
         public void streamCreated(Attributes transport, Metadata headers) {
             service.started(instance, this, hasKey);
@@ -58,13 +61,19 @@ final class CallRecorder extends ClientStreamTracer.Factory {
         @Override
         public void inboundMessage(int number) {
             if (number == 0 && !method.getType().serverSendsOneMessage()) {
-                service.ended(this, Outcome.SUCCEEDED);
+                end(Outcome.SUCCEEDED);
             }
         }
 
         @Override
         public void streamClosed(Status status) {
-            service.ended(this, GrpcOutcomes.of(status));
+            end(GrpcOutcomes.of(status));
+        }
+
+        private void end(Outcome outcome) {
+            if (!ended.getAndSet(true)) {
+                service.ended(this, outcome);
+            }
         }
     }
 }

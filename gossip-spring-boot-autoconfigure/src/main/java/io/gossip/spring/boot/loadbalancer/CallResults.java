@@ -77,6 +77,9 @@ final class CallResults implements LoadBalancerLifecycle<Object, Object, Service
         Response<ServiceInstance> chosen = call.getLoadBalancerResponse();
         ServiceInstance instance = chosen != null && chosen.hasServer() ? chosen.getServer() : null;
         Request<Object> request = call.getLoadBalancerRequest();
+        if (instance == null && request != null) {
+            own.ended(request, Outcome.UNSENT); // the service has no instance
+        }
         if (instance == null || request == null || call.status() == CompletionContext.Status.DISCARD) {
             return;
         }

@@ -2,6 +2,7 @@
 
 const SECOND = 1_000, MINUTE = 60_000;
 export const HOUR = 3_600_000;
+const MAX_SERVICES = 5;
 
 export const isPresent = member => member.state === "alive" || member.state === "leaving";
 export const hasFailed = member => member.state === "failed";
@@ -14,10 +15,10 @@ const MERGED = "Two clusters that did not know each other have merged"; // how t
 const OTHER_LABEL = /^Dropped input from \S+: (no label|the label of another cluster):/; // followed by text that any sender can choose
 const TCP_ALONE = " answers over TCP but not over UDP"; // in the warning of memberlist's Probe, which repeats it every ten minutes
 
-/* Returns {level, title, cause, advice} for each problem, the most important one first. */
-export function findings({ now, self, members, present, history, views, expectedMembers, certificate, avoided, overloadedZones, imports,
-  misspelled, emergencyFile }) {
-  const found = [];
+/* Returns {level, title, cause, advice} for each problem, the most important one first. One may hold further findings. */
+export function findings({ now, self, members, present, history, views, expectedMembers, certificate, overloadedZones, imports,
+  misspelled, emergencyFile, calls, instances, refreshMillis }) {
+  const found = [], lasts = (what, isSo) => hasLasted(what, isSo, Math.max(10 * SECOND, 3 * refreshMillis));
   const add = (level, title, cause, advice) => found.push({ level, title, cause, advice });
   const isMerger = ({ text }) => text.startsWith(MERGED), lacksUdp = ({ text }) => text.includes(TCP_ALONE) && !OTHER_LABEL.test(text);
   const warnings = (self.warnings ?? []).filter(warning => !isMerger(warning) && !lacksUdp(warning));
@@ -105,11 +106,10 @@ export function findings({ now, self, members, present, history, views, expected
   const suspected = present.filter(member => member.suspected);
   if (suspected.length > 0) add("warn", names(suspected.map(withServices)) + (suspected.length === 1 ? " does" : " do") + " not answer, and may have failed");
 
-  for (const { service, address, reason, explanation, since } of (avoided ?? []).filter(({ reason }) => reason !== "suspected").slice(0, 10)) {
-    add("warn", "Calls avoid the instance " + address + " of " + service + ": " + explanation,
-      "This began " + ago(now - Date.parse(since)) + ". The instance gets its share again when it has recovered.",
-      reason === "unhealthy" ? "Look at its endpoint health." : "Look at its log, and at what it depends on.");
-  }
+  const ailing = serviceFindings(instances, calls, now);
+  found.push(...ailing.slice(0, MAX_SERVICES));
+  const further = ailing.slice(MAX_SERVICES);
+  if (further.length > 0) found.push({ title: "Further services have trouble: " + names(further.map(({ service }) => service)), further });
 
   for (const { service, zone, factor } of (overloadedZones ?? []).slice(0, 10)) {
     add("warn", "The instances of " + service + " in the zone " + zone + " get " + factor + " times the average of the calls from this service",
@@ -141,6 +141,59 @@ export function findings({ now, self, members, present, history, views, expected
   }
   for (const text of misspelled.slice(0, 10)) add("warn", text, null, "Correct or remove it, and restart the application.");
   return found;
+}
+
+/* What is wrong with an instance: its level, how to say it of one and of several instances, the cause, and the remedy. */
+const LOOK_AT_LOG = "Look at the sick instance's log, and at what it depends on.";
+const TROUBLES = {
+  failing: ["bad", "fails its calls", "fail their calls", "Calls end in server errors, timeouts or broken connections.", LOOK_AT_LOG],
+  refusing: ["bad", "refuses connections", "refuse connections", "The process has ended, or does not listen at the announced address.",
+    "Check the process, and gossip.registration.host and port."],
+  slow: ["warn", "is slow or hangs", "are slow or hang", "The slow instance is overloaded, pauses, or waits for a dependency.", LOOK_AT_LOG],
+  unhealthy: ["warn", "fails its health check", "fail their health checks", "A health indicator is down.", "Look at the instance's endpoint health."],
+  not_ready: ["warn", "is not ready", "are not ready", "The application is starting or stopping, or refuses traffic.",
+    "If that lasts, look at its readiness and its log."],
+  out_of_service: ["warn", "is out of service", "are out of service", "An operator, gossip.registration.initial-status or a sidecar's failed check has set OUT_OF_SERVICE.",
+    "To undo OUT_OF_SERVICE, set the status UP, or repair what the sidecar checks."],
+  withdrawn: ["warn", "is out of service or not ready", "are out of service or not ready", "The application is starting or stopping, or an operator has set its status.",
+    "If that lasts, look at its log."],
+};
+
+/* A single failure among many calls is no trouble. */
+export const isFailing = ({ failedShare, callsPerSecond }) => failedShare >= .5 || failedShare >= .01 && failedShare * callsPerSecond > .15;
+export const usesFallback = row => row.fallbackFor && row.callsPerSecond > 0;
+
+/* One finding for each service whose instances or callers report trouble, the worst first. */
+function serviceFindings(instances, { rows }, now) {
+  const byService = (list, nameOf) => new Map(groups(list, item => nameOf(item).toLowerCase()));
+  const troubleOf = ({ state, avoidedBy }) => state === "avoided" ? avoidedBy[0].reason : state;
+  const all = byService(instances, instance => instance.service);
+  const failing = byService(rows.filter(isFailing), row => row.service), away = byService(rows.filter(usesFallback), row => row.fallbackFor);
+  const callers = rows => [...new Set(rows.map(row => row.caller))];
+  return [...new Set([...all.keys(), ...failing.keys(), ...away.keys()])].flatMap(key => {
+    const own = all.get(key) ?? [], parts = [], add = (level, text, cause, advice) => parts.push({ level, text, cause, advice });
+    for (const [trouble, [level, one, many, cause, advice]] of Object.entries(TROUBLES)) {
+      const some = own.filter(instance => troubleOf(instance) === trouble), avoidedBy = some.flatMap(instance => instance.avoidedBy);
+      if (some.length === 0) continue;
+      const since = avoidedBy.reduce((first, { since }) => Math.min(first, Date.parse(since)), now);
+      add(level, sentence(some.map(({ name }) => ({ name })), one, many), cause + (avoidedBy.length === 0 ? "" : " Calls from "
+        + names(callers(avoidedBy)) + " began to avoid " + (some.length === 1 ? "it " : "them ") + ago(now - since) + "."), advice);
+    }
+    if (failing.has(key)) {
+      const [worst] = failing.get(key);
+      add("bad", percent(worst.failedShare) + " of the calls from " + worst.caller + " fail",
+        parts.length === 0 && "The service has no instance, all its instances fail alike, or the calls have a key that ties them to a sick one.",
+        parts.length === 0 && "Look at the logs of the caller and of the service.");
+    }
+    if (away.has(key)) {
+      add("warn", sentence(callers(away.get(key)).map(name => ({ name })), "calls", "call") + " its fallback " + away.get(key)[0].service,
+        parts.length === 0 && "The callers find no usable instance.", parts.length === 0 && "Start its instances, or check the network to them.");
+    }
+    if (parts.length === 0) return [];
+    const service = own[0]?.service ?? key, joined = field => [...new Set(parts.map(part => part[field]).filter(Boolean))].join(" ");
+    const isBad = parts.some(({ level }) => level === "bad") || !own.some(({ state }) => state === "up");
+    return [{ service, level: isBad ? "bad" : "warn", title: service + ": " + parts.map(({ text }) => text).join("; "), cause: joined("cause"), advice: joined("advice") }];
+  }).sort((a, b) => (b.level === "bad") - (a.level === "bad"));
 }
 
 /* The cause as in the log. */
@@ -185,17 +238,19 @@ function causeOfSeveral(failed, present) {
   return ["Several: the members share no machine, zone or service that failed as a whole.", "Compare the reasons in the history."];
 }
 
-/* Whether something has been so for ten seconds. Less is normal while changes spread. */
+/* Whether something has been so for some time. A few seconds are normal while changes spread. */
 const began = new Map();
-function lasts(what, isSo) {
+function hasLasted(what, isSo, millis) {
   if (!isSo) began.delete(what);
   else if (!began.has(what)) began.set(what, Date.now());
-  return isSo && Date.now() - began.get(what) >= 10 * SECOND;
+  return isSo && Date.now() - began.get(what) >= millis;
 }
 
 /* ---- words ---- */
 
 export const duration = ms => ms < SECOND ? (ms < 10 ? ms.toFixed(1) : Math.round(ms)) + "\u00a0ms" : (ms / SECOND).toFixed(1) + "\u00a0s";
+
+export const percent = share => (share > 0 && share < .001 ? "<\u00a00.1" : (100 * share).toFixed(share > 0 && share < .1 ? 1 : 0)) + "\u00a0%";
 
 export function ago(ms) {
   const s = Math.max(0, Math.floor(ms / SECOND));
@@ -214,7 +269,20 @@ function withServices({ name, instances }) {
   return services.length === 0 ? name : name + " (" + names(services) + ")";
 }
 
-function names(all) {
+export function names(all) {
   const shown = all.length > 5 ? [...all.slice(0, 4), all.length - 4 + " others"] : all;
   return shown.length === 1 ? shown[0] : shown.slice(0, -1).join(", ") + " and " + shown.at(-1);
+}
+
+const COLLATOR = new Intl.Collator("en", { numeric: true });
+
+/* Pairs of a key and the items that have it, sorted by key. */
+export function groups(list, keyOf) {
+  const found = new Map();
+  for (const item of list) {
+    const key = keyOf(item);
+    if (!found.has(key)) found.set(key, []);
+    found.get(key).push(item);
+  }
+  return [...found].sort(([a], [b]) => COLLATOR.compare(a, b));
 }

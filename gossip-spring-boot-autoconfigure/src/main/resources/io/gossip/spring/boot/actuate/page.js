@@ -1,7 +1,8 @@
-/* Asks the node for the cluster twice a second, and shows it. */
+/* Asks the node for the cluster twice a second, or less often if the cluster is large, and shows it. */
 
+import { callersOf, showCalls } from "./calls.js";
 import { $, details, el, facts, fill, link } from "./elements.js";
-import { HOUR, REASONS, ago, duration, findings, hasFailed, isPresent, sentence } from "./findings.js";
+import { HOUR, REASONS, ago, duration, findings, groups, hasFailed, isPresent, sentence } from "./findings.js";
 
 const STATE = new URL("state", import.meta.url);
 const LOOK_EVERY = 500, TIMEOUT = 5_000, GRACE = 2_000;
@@ -10,7 +11,7 @@ const FEW = 12, MOST_FOUND = 60;
 let state = null, busy = false, answeredAt = 0;
 
 async function look() {
-  if (document.hidden || busy) return;
+  if (document.hidden || busy || state?.refreshMillis > LOOK_EVERY && Date.now() - answeredAt < state.refreshMillis) return;
   busy = true;
   let failure = "";
   try {
@@ -39,16 +40,16 @@ async function ask() {
 
 /* Any field may be missing. Adds the instances, zone and host of each member, and how it sees the cluster. */
 function complete({ time, cluster = {}, views = [], roundTrips, news, expectedMembers, certificate, overloadedZones, imports = [], misspelled = [],
-  emergencyFile }) {
-  const { self = {}, members = [], services = {}, history = [], avoided = [] } = cluster;
+  emergencyFile, calls: table, troubled = [], changes = [], refreshMillis = LOOK_EVERY }) {
+  const { self = {}, members = [], services = {}, avoided = [] } = cluster;
+  const history = [...changes, ...cluster.history ?? []].sort((a, b) => Date.parse(b.time) - Date.parse(a.time));
+  const calls = { rows: [], unanswered: [], partial: [], ...table }, instances = withTrouble(services, troubled, calls.rows, avoided, self);
   const viewOf = new Map(views.map(view => [view.member, view])), instancesOf = new Map(members.map(member => [member.name, []]));
   const guests = []; // Eureka clients and imported instances, which are no members
-  for (const [service, list] of Object.entries(services)) {
-    for (const instance of list) {
-      const listed = { ...instance, service };
-      if (instance.member === "") guests.push({ name: instance.id, zone: instance.zone ?? "", reportedBy: [], instances: [listed] });
-      else instancesOf.get(instance.member)?.push(listed);
-    }
+  for (const instance of instances) {
+    if (instance.isForeign) continue;
+    if (instance.member === "") guests.push({ name: instance.id, zone: instance.zone ?? "", reportedBy: [], instances: [instance] });
+    else instancesOf.get(instance.member)?.push(instance);
   }
   for (const member of members) {
     member.instances = instancesOf.get(member.name);
@@ -60,8 +61,38 @@ function complete({ time, cluster = {}, views = [], roundTrips, news, expectedMe
   const present = members.filter(isPresent);
   const others = present.filter(member => member.name !== self.name && member.view).map(member => member.view);
   const agreeing = others.filter(view => view.agrees).length + 1, now = time ? Date.parse(time) : Date.now();
-  return { now, self, members, guests, present, history, views: others, agreeing, roundTrips, news, expectedMembers, certificate, avoided,
-    overloadedZones, imports, misspelled, emergencyFile };
+  return { now, self, members, guests, present, history, views: others, agreeing, roundTrips, news, expectedMembers, certificate,
+    overloadedZones, imports, misspelled, emergencyFile, calls, instances, refreshMillis };
+}
+
+/* All instances, each with its name, its real state and who avoids it. A foreign one is known just to its callers. */
+function withTrouble(services, troubled, rows, avoidedHere, self) {
+  const byId = new Map(), byAddress = new Map(), place = (service, address) => service.toLowerCase() + " " + address.replace(/^\w+:\/\/|[[\]]/g, "");
+  for (const instance of [...Object.entries(services).flatMap(([service, list]) => list.map(one => ({ ...one, service }))), ...troubled]) {
+    const id = JSON.stringify([instance.service, instance.member, instance.id]);
+    byId.set(id, { ...byId.get(id), ...instance, name: instance.member || instance.id, avoidedBy: [] });
+  }
+  const all = [...byId.values()];
+  for (const instance of all) if (instance.state !== "failed") byAddress.set(place(instance.service, instance.uri), instance);
+  const note = (service, caller, avoided) => {
+    const key = place(service, avoided.address);
+    if (!byAddress.has(key)) {
+      all.push({ service, name: avoided.address, state: "up", isForeign: true, avoidedBy: [] });
+      byAddress.set(key, all.at(-1));
+    }
+    const instance = byAddress.get(key);
+    avoided.name = instance.name;
+    if (avoided.reason === "suspected") return; // the members' states tell of that
+    if (instance.state === "up") instance.state = "avoided";
+    instance.avoidedBy.push({ caller, ...avoided });
+  };
+  for (const row of rows) for (const avoided of row.avoided) note(row.service, row.caller, avoided);
+  /* An application that does not count its calls is missing from the table. */
+  for (const avoided of avoidedHere.filter(({ service }) => !service.endsWith(" (fallback)"))) {
+    const service = avoided.service.replace(/ \(gRPC\)$/, "");
+    if (!byAddress.get(place(service, avoided.address))?.avoidedBy.length) note(service, self.name, avoided);
+  }
+  return all;
 }
 
 function show() {
@@ -70,6 +101,7 @@ function show() {
   const matches = text => words.every(word => text.toLowerCase().includes(word));
   showSummary(state);
   showWarnings(state);
+  showCalls(state, words.length > 0, matches);
   showMembers(state, words.length > 0, matches);
   showRoundTrips(state);
   showViews(state);
@@ -93,8 +125,7 @@ function showSummary(state) {
   fill("label", self.label);
   fill("self", "As ", el("b", "mono", self.name ?? "this node"), " sees it",
     self.encrypted === undefined ? "" : self.encrypted ? " · encrypted" : " · not encrypted");
-  fill("findings", ...found.map(({ level, title, cause, advice }) => el("div", "finding " + level, el("b", "", title),
-    cause && el("p", "", el("span", "", "Probable cause: "), cause), advice && el("p", "", el("span", "", "What to do: "), advice))));
+  fill("findings", ...found.map(finding));
   const figure = (value, name, level) => el("div", "", el("dt", "", name), el("dd", level, String(value)));
   const count = (values, name) => figure(values.size, values.size === 1 ? name : name + "s");
   fill("figures",
@@ -106,7 +137,14 @@ function showSummary(state) {
     count(new Set(present.map(member => member.zone).filter(Boolean)), "zone"));
 }
 
-function agreement({ present, views, agreeing }) {
+function finding({ level, title, cause, advice, further }) {
+  if (further) return details("further findings", "more", false, [title], () => el("div", "", ...further.map(finding)));
+  return el("div", "finding " + level, el("b", "", title),
+    cause && el("p", "", el("span", "", "Probable cause: "), cause), advice && el("p", "", el("span", "", "What to do: "), advice));
+}
+
+function agreement({ present, views, agreeing, calls }) {
+  if (calls.pending > calls.answered) return { level: "off", title: "Asking the members about their calls …" };
   if (present.length < 2) return { level: "ok", title: "This node is the only member" };
   if (views.length === 0) return { level: "ok", title: present.length + " members, and none failed within the last hour" };
   if (agreeing === present.length) return { level: "ok", title: (agreeing === 2 ? "Both" : "All " + agreeing) + " members agree" };
@@ -121,13 +159,22 @@ function showWarnings({ now, self }) {
     el("li", "", el("time", "", clock(time)), el("i", "dot warn"), el("span", "", text))));
 }
 
-const LEVELS = { up: "ok", alive: "ok", suspected: "warn", down: "warn", failed: "bad" };
+const LEVELS = { up: "ok", alive: "ok", suspected: "warn", down: "warn", failed: "bad",
+  failing: "bad", unhealthy: "warn", avoided: "warn", withdrawn: "warn", out_of_service: "warn", not_ready: "warn" };
 const ORDER = ["ok", "off", "warn", "bad"];
 const levelOf = status => LEVELS[status] ?? "off";
-const chip = (status, text) => el("span", "state " + levelOf(status), text + status.replaceAll("_", " "));
+const chip = (status, text) => el("span", "state " + levelOf(status), text + wordsFor(status));
+const wordsFor = status => status === "withdrawn" ? "not in service" : status.replaceAll("_", " ");
+
+/* Why an instance that is well gets fewer calls than others, or none. */
+function preferences({ metadata = {} }) {
+  return [Number(metadata.weight?.trim() || 1) === 0 && "weight 0", /^\s*true\s*$/i.test(metadata["gossip-hinted-only"]) && "canary",
+    Number(metadata["gossip-warmth"]) < 100 && "warming up"].filter(Boolean);
+}
 
 /* Each service with its instances by zone; with a filter, only the instances that match. */
-function showMembers({ now, self, members, guests }, isFiltered, matches) {
+function showMembers(state, isFiltered, matches) {
+  const { now, self, members, guests } = state;
   const rows = [...members, ...guests].filter(member => member.state !== "left").flatMap(member =>
     (member.instances.length > 0 ? member.instances : [{ service: "No service offered" }]).map(instance => ({
       member, instance, service: instance.service, zone: member.zone,
@@ -136,7 +183,7 @@ function showMembers({ now, self, members, guests }, isFiltered, matches) {
   const few = rows.length <= FEW, list = rows => el("div", few ? "rows few" : "rows", ...rows.map(row => memberRow(row, now, self)));
   if (isFiltered) {
     const found = rows.filter(({ member, service, zone, status }) =>
-      matches([member.name, member.address, service, zone, status, ...tags(member)].join(" ")));
+      matches([member.name, member.address, service, zone, wordsFor(status), ...tags(member)].join(" ")));
     const rest = found.length > MOST_FOUND ? ", of which these are the first " + MOST_FOUND : "";
     fill("members", el("p", "note", found.length + " of " + rows.length + rest), list(found.slice(0, MOST_FOUND)));
     return;
@@ -147,7 +194,8 @@ function showMembers({ now, self, members, guests }, isFiltered, matches) {
       el("span", "", zone, ...rows.map(row => el("i", "dot " + levelOf(row.status)))));
     return details("service " + service, "service", few, [
       el("b", "", service), el("span", "states", ...statuses.map(([status, rows]) => chip(status, rows.length + " "))),
-      !few && el("span", "zones", ...zones)], () => list(instances));
+      !few && el("span", "zones", ...zones)],
+    () => el("div", "", instances[0].instance.uri && el("p", "note callers", callersOf(service, state)), list(instances)));
   }));
 }
 
@@ -157,9 +205,11 @@ function memberRow({ member, instance, service, zone, status }, now, self) {
   const note = member.name === self.name ? "this node" : hasFailed(member) ? since : roundTrip;
   return details(["member", service, member.name, instance.id].join(" "), "member", false, [
     el("i", "dot " + levelOf(status)), el("span", "mono", member.name), levelOf(status) !== "ok" && chip(status, ""),
+    ...preferences(instance).map(text => el("span", "state off", text)),
     el("span", "note", [zone, note].filter(Boolean).join(" · "))],
   () => el("dl", "facts", ...facts(
     ["Instance", instance.uri && link(instance.uri)],
+    ["Avoided by", instance.avoidedBy?.map(({ caller, reason }) => caller + " (" + reason + ")").join(", ")],
     ["Member at", member.address],
     ["Since", since && since + (member.reason ? ", " + (REASONS[member.reason] ?? member.reason) : "")],
     ["Reported by", member.reportedBy.join(", ")],
@@ -221,7 +271,8 @@ function showImports({ now, imports }) {
   }));
 }
 
-const CHANGES = [[/ failed(:|;|$)/, "bad"], [/ is suspected(:|$)/, "warn"], [/ (joined|recovered)(:|$)/, "ok"]];
+const CHANGES = [[/ failed(:|;|$)/, "bad"], [/ is suspected(:|$)/, "warn"], [/ (joined|recovered)(:|$)/, "ok"],
+  [/ its calls fail$/, "bad"], [/ (its health check fails|or not ready)$/, "warn"], [/ well again$/, "ok"]];
 
 function showHistory({ now, history }, matches) {
   const dayOf = time => DAY.format(new Date(time)), today = dayOf(now);
@@ -252,17 +303,6 @@ const TIME = new Intl.DateTimeFormat("en-GB", { timeStyle: "medium" });
 const DAY = new Intl.DateTimeFormat("en-GB", { day: "numeric", month: "short" });
 const clock = time => TIME.format(new Date(time));
 const tags = member => Object.entries(member.tags ?? {}).map(([name, value]) => name + "=" + value);
-
-/* Pairs of a key and the items that have it, sorted by key. */
-function groups(list, keyOf) {
-  const found = new Map();
-  for (const item of list) {
-    const key = keyOf(item);
-    if (!found.has(key)) found.set(key, []);
-    found.get(key).push(item);
-  }
-  return [...found].sort(([a], [b]) => String(a).localeCompare(String(b), "en", { numeric: true }));
-}
 
 document.addEventListener("visibilitychange", look);
 document.addEventListener("toggle", show, true);

@@ -1,5 +1,6 @@
 package io.gossip.spring.boot.loadbalancer.internal;
 
+import io.gossip.serf.internal.CallReport;
 import io.gossip.spring.boot.GossipProperties;
 import io.gossip.spring.boot.discovery.GossipServiceInstance;
 import io.gossip.spring.boot.discovery.PreferredInstances;
@@ -8,6 +9,7 @@ import io.gossip.spring.boot.internal.ImportedService;
 import io.gossip.spring.boot.internal.Outcome;
 import io.gossip.spring.boot.internal.SelfReport;
 import io.gossip.spring.boot.internal.ServiceSettings;
+import io.gossip.spring.boot.internal.calls.CallCounter;
 import io.gossip.spring.boot.loadbalancer.internal.sickness.Judge;
 import io.gossip.spring.boot.loadbalancer.internal.sickness.Reason;
 import io.gossip.spring.boot.loadbalancer.internal.sickness.Ruling;
@@ -22,6 +24,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.cloud.client.ServiceInstance;
 import org.springframework.cloud.client.loadbalancer.Request;
@@ -53,6 +56,7 @@ public final class BalancedService {
     private final ListCache<Map<InstanceAddress, ServiceInstance>> byAddress = new ListCache<>(
             all -> all.stream().collect(Collectors.toMap(InstanceAddress::of, any -> any, (first, other) -> first)));
     private final LongAdder repeated = new LongAdder();
+    private final CallCounter counter = new CallCounter(System::nanoTime);
     private volatile boolean moved;
 
     /**
@@ -259,6 +263,7 @@ public final class BalancedService {
 
     /** Records that a call has ended, and logs a verdict even if this was the last call. */
     public void ended(Object call, Outcome outcome) {
+        counter.count(outcome);
         judge.ended(call, outcome);
         if (outcome != Outcome.SUCCEEDED) {
             refresh();
@@ -272,6 +277,19 @@ public final class BalancedService {
 
     public long repeatedCalls() {
         return repeated.sum();
+    }
+
+    /** The rows of this service and its fallback for the cluster page; none unless the service exists. */
+    Stream<CallReport.Row> calls() {
+        if (name.fallback() || !exists.isDone()) {
+            return Stream.empty();
+        }
+        CallReport.Row own = counter.row(name.called(), name.grpc(), "", avoided());
+        if (failover == null) {
+            return Stream.of(own);
+        }
+        BalancedService other = failover.fallback();
+        return Stream.of(own, other.counter.row(failover.fallbackName(), name.grpc(), name.called(), other.avoided()));
     }
 
     /** The instances that calls avoid now. */

@@ -1,9 +1,11 @@
 package io.gossip.spring.boot.loadbalancer.internal;
 
+import io.gossip.serf.internal.CallReport;
 import io.gossip.spring.boot.GossipProperties;
 import io.gossip.spring.boot.internal.AvoidedInstances;
 import io.gossip.spring.boot.internal.OverloadedZones;
 import io.gossip.spring.boot.internal.ServiceSettings;
+import io.gossip.spring.boot.internal.calls.CalledServices;
 import io.gossip.spring.boot.loadbalancer.internal.sickness.Judge;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -20,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.cloud.client.ServiceInstance;
 
 /** The services that this application calls, by HTTP or gRPC. Each is created when it is first needed. Readers take no lock. */
-public final class BalancedServices implements AvoidedInstances, OverloadedZones {
+public final class BalancedServices implements AvoidedInstances, CalledServices, OverloadedZones {
 
     private final GossipProperties.Loadbalancer settings;
     private final Function<String, List<ServiceInstance>> members;
@@ -107,6 +109,11 @@ public final class BalancedServices implements AvoidedInstances, OverloadedZones
                 .flatMap(service -> service.avoided().stream())
                 .sorted(Comparator.comparing(Avoided::service).thenComparing(Avoided::address))
                 .toList();
+    }
+
+    @Override
+    public List<CallReport.Row> calls() {
+        return services.values().stream().flatMap(BalancedService::calls).toList();
     }
 
     @Override

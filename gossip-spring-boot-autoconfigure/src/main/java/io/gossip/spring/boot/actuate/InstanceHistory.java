@@ -1,0 +1,67 @@
+package io.gossip.spring.boot.actuate;
+
+import io.gossip.discovery.ServiceInstance;
+import io.gossip.runtime.Printable;
+import io.gossip.spring.boot.actuate.GossipEndpoint.ChangeDescriptor;
+import io.gossip.spring.boot.internal.SelfReport;
+import io.gossip.wire.Address;
+import java.time.Instant;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/** Records when instances begin and cease to fail, to be unhealthy or to withhold their service. */
+final class InstanceHistory {
+
+    static final int MAX_CHANGES = 300;
+
+    /** Instances that have left are forgotten when this many others have had trouble since. */
+    private static final int MAX_TROUBLED = 10_000;
+
+    enum Condition {
+        WELL("is in service and well again"),
+        FAILING("reports that its calls fail"),
+        UNHEALTHY("reports that its health check fails"),
+        WITHDRAWN("is out of service or not ready");
+
+        private final String text;
+
+        Condition(String text) {
+            this.text = text;
+        }
+
+        /** That of an instance which is offered. */
+        static Condition of(ServiceInstance instance) {
+            SelfReport report = SelfReport.of(instance.metadata());
+            return report.failing() ? FAILING : report.unhealthy() ? UNHEALTHY : WELL;
+        }
+    }
+
+    private final Map<List<String>, Condition> troubled = new LinkedHashMap<>();
+    private final Deque<ChangeDescriptor> changes = new ArrayDeque<>();
+
+    synchronized void note(ServiceInstance instance, Condition now) {
+        List<String> id = List.of(instance.service(), instance.instanceId());
+        Condition before = now == Condition.WELL ? troubled.remove(id) : troubled.put(id, now);
+        if (now == (before == null ? Condition.WELL : before)) {
+            return;
+        }
+        String text = Printable.of(instance.service()) + " at " + Address.text(instance.host(), instance.port()) + " ("
+                + Printable.of(instance.member().isEmpty() ? instance.instanceId() : instance.member()) + ") "
+                + now.text;
+        changes.addFirst(new ChangeDescriptor(Instant.now(), instance.member(), text));
+        if (changes.size() > MAX_CHANGES) {
+            changes.removeLast();
+        }
+        if (troubled.size() > MAX_TROUBLED) {
+            troubled.remove(troubled.keySet().iterator().next());
+        }
+    }
+
+    /** The latest first. */
+    synchronized List<ChangeDescriptor> changes() {
+        return List.copyOf(changes);
+    }
+}
