@@ -1,0 +1,160 @@
+package io.gossip.applications.agent;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
+import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.gossip.GossipNode;
+import io.gossip.applications.agent.Programs.Program;
+import io.micrometer.observation.ObservationRegistry;
+import java.io.IOException;
+import java.net.URI;
+import java.net.URLEncoder;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.springframework.boot.SpringApplication;
+import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.cloud.client.discovery.DiscoveryClient;
+import org.springframework.cloud.client.loadbalancer.LoadBalanced;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.annotation.Bean;
+import org.springframework.web.client.RestClient;
+import org.springframework.web.servlet.function.RouterFunction;
+import org.springframework.web.servlet.function.RouterFunctions;
+import org.springframework.web.servlet.function.ServerResponse;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/** The queries of the Grafana dashboard's panel of calls, in a real Prometheus that scrapes real applications. */
+class DashboardIT {
+
+    private static final Path DASHBOARD = Path.of("..", "..", "monitoring", "grafana-dashboard.json");
+
+    @EnableAutoConfiguration
+    static class Service {
+
+        @Bean
+        @LoadBalanced
+        RestClient.Builder balancedClient(ObservationRegistry observations) {
+            return RestClient.builder().observationRegistry(observations);
+        }
+
+        @Bean
+        RouterFunction<ServerResponse> routes() {
+            AtomicInteger calls = new AtomicInteger();
+            return RouterFunctions.route()
+                    .GET("/well", request -> ServerResponse.ok().build())
+                    .GET(
+                            "/flaky",
+                            request -> ServerResponse.status(calls.incrementAndGet() % 4 == 0 ? 500 : 200)
+                                    .build())
+                    .build();
+        }
+    }
+
+    @Test
+    void thePanelOfCallsHasEachCallerWithItsRateAndItsShareOfFailures(@TempDir Path folder) throws IOException {
+        assumeTrue(Programs.isInstalled("prometheus"), "needs prometheus");
+        ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
+        try (Programs programs = new Programs(folder);
+                ConfigurableApplicationContext billing = start("billing", "");
+                ConfigurableApplicationContext shop = start(
+                        "shop",
+                        billing.getBean(GossipNode.class).advertisedAddress().toString())) {
+            await().atMost(Programs.PATIENCE)
+                    .until(() -> shop.getBean(DiscoveryClient.class).getServices().contains("billing")
+                            && billing.getBean(DiscoveryClient.class).getServices().contains("shop"));
+            var toBilling = timer.scheduleAtFixedRate(call(shop, "http://billing/flaky"), 0, 50, TimeUnit.MILLISECONDS);
+            var toShop = timer.scheduleAtFixedRate(call(billing, "http://shop/well"), 0, 200, TimeUnit.MILLISECONDS);
+            String prometheus = startPrometheus(programs, folder, shop);
+
+            await().atMost(Programs.PATIENCE).untilAsserted(() -> {
+                Map<String, Double> rates = query(prometheus, 0);
+                assertThat(rates).containsOnlyKeys("shop > billing", "billing > shop");
+                assertThat(rates.get("shop > billing")).isCloseTo(20, within(2.0));
+                assertThat(rates.get("billing > shop")).isCloseTo(5, within(0.5));
+                Map<String, Double> failed = query(prometheus, 1);
+                assertThat(failed).containsEntry("billing > shop", 0.0);
+                assertThat(failed.get("shop > billing")).isCloseTo(0.25, within(0.025));
+            });
+            toBilling.cancel(false);
+            toShop.cancel(false);
+        } finally {
+            timer.shutdownNow();
+        }
+    }
+
+    private static ConfigurableApplicationContext start(String name, String seed) {
+        return SpringApplication.run(
+                Service.class,
+                "--spring.application.name=" + name,
+                "--server.port=0",
+                "--gossip.bind-address=127.0.0.1",
+                "--gossip.bind-port=0",
+                "--gossip.seeds=" + seed,
+                "--management.endpoints.web.exposure.include=prometheus,gossiptargets");
+    }
+
+    private static Runnable call(ConfigurableApplicationContext caller, String url) {
+        RestClient client = caller.getBean(RestClient.Builder.class).build();
+        return () -> client.get().uri(url).exchange((request, response) -> response.getStatusCode());
+    }
+
+    /** Returns its URL. */
+    private static String startPrometheus(Programs programs, Path folder, ConfigurableApplicationContext member)
+            throws IOException {
+        Files.writeString(folder.resolve("prometheus.yml"), """
+                scrape_configs:
+                  - job_name: gossip
+                    scrape_interval: 1s
+                    http_sd_configs:
+                      - url: http://127.0.0.1:%s/actuator/gossiptargets
+                        refresh_interval: 1s
+                """.formatted(member.getEnvironment().getProperty("local.server.port")));
+        Program prometheus = programs.start(
+                "prometheus",
+                "--config.file=prometheus.yml",
+                "--storage.tsdb.path=data",
+                "--web.listen-address=127.0.0.1:0");
+        prometheus.logged("(Server is ready)");
+        return "http://" + prometheus.logged("msg=\"Listening on\" address=(\\S+)");
+    }
+
+    /** Runs one of the panel's queries, with the values that Grafana would insert. */
+    private static Map<String, Double> query(String prometheus, int number) {
+        JsonNode panel = JsonMapper.shared()
+                .readTree(DASHBOARD)
+                .get("panels")
+                .valueStream()
+                .filter(any -> any.get("title").asString().equals("Who calls whom"))
+                .findAny()
+                .orElseThrow();
+        String query = panel.at("/targets/" + number + "/expr")
+                .asString()
+                .replace("$job", "gossip")
+                .replace("$__rate_interval", "6s");
+        String answer = RestClient.create()
+                .get()
+                .uri(URI.create(prometheus + "/api/v1/query?query=" + URLEncoder.encode(query, UTF_8)))
+                .retrieve()
+                .body(String.class);
+        return JsonMapper.shared()
+                .readTree(answer)
+                .at("/data/result")
+                .valueStream()
+                .collect(Collectors.toMap(
+                        row -> row.at("/metric/service").asString() + " > "
+                                + row.at("/metric/client_name").asString(),
+                        row -> Double.valueOf(row.at("/value/1").asString())));
+    }
+}
