@@ -4,7 +4,7 @@ import io.gossip.serf.Member;
 import io.gossip.serf.MemberStatus;
 import io.gossip.serf.Serf;
 import io.gossip.serf.internal.CallReport;
-import io.gossip.spring.boot.internal.calls.CallTable.Answer;
+import io.gossip.spring.boot.internal.calls.CallTable.DatedReport;
 import io.gossip.spring.boot.internal.calls.CallTable.DatedRow;
 import java.time.Duration;
 import java.time.Instant;
@@ -47,7 +47,7 @@ public final class CallSurvey {
     static final int MAX_ROWS_OF_MEMBER = 500;
 
     /** When a member was last asked, and its last answer if it has given one. */
-    private record Asked(long nanos, @Nullable Answer answer) {}
+    private record Asked(long nanos, @Nullable DatedReport answer) {}
 
     private final Serf serf;
     private final Supplier<@Nullable CallReport> own;
@@ -86,7 +86,7 @@ public final class CallSurvey {
         String self = serf.self().name();
         recent.put(self, new Asked(nanoTime.getAsLong(), report == null ? null : answer(self, report)));
         recent.values().removeIf(last -> last.nanos - oldest < 0);
-        Map<String, @Nullable Answer> answers = new HashMap<>();
+        Map<String, @Nullable DatedReport> answers = new HashMap<>();
         recent.forEach((member, last) ->
                 answers.put(member, last.answer != null && last.answer.nanos() - oldest >= 0 ? last.answer : null));
         return CallTable.of(members, answers, interval);
@@ -98,7 +98,7 @@ public final class CallSurvey {
             return own.get();
         }
         Asked last = asked.get(member);
-        Answer answer = last == null ? null : last.answer;
+        DatedReport answer = last == null ? null : last.answer;
         return answer != null && answer.incarnation() == incarnationOf(member) ? answer.report() : null;
     }
 
@@ -139,7 +139,7 @@ public final class CallSurvey {
             List<String> members, Map<String, CallReport> reports, long askedAt, long interval) {
         for (String member : members) {
             Asked last = asked.get(member);
-            Answer before = last == null ? null : last.answer;
+            DatedReport before = last == null ? null : last.answer;
             CallReport report = reports.get(member);
             asked.put(
                     member,
@@ -147,10 +147,10 @@ public final class CallSurvey {
         }
     }
 
-    private Answer answer(String member, CallReport report) {
+    private DatedReport answer(String member, CallReport report) {
         long nanos = nanoTime.getAsLong();
         Instant now = clock.get();
-        return new Answer(
+        return new DatedReport(
                 report,
                 nanos,
                 incarnationOf(member),
@@ -158,7 +158,7 @@ public final class CallSurvey {
     }
 
     /** Adds the rows that a partial answer lacks from the earlier ones. A row with trouble would be in the answer. */
-    private static Answer complete(Answer answer, @Nullable Answer before, long interval) {
+    private static DatedReport complete(DatedReport answer, @Nullable DatedReport before, long interval) {
         if (before == null || !answer.report().isPartial()) {
             return answer;
         }
@@ -169,7 +169,7 @@ public final class CallSurvey {
         Map<List<Object>, DatedRow> newest = new LinkedHashMap<>();
         all.forEach(one -> newest.putIfAbsent(
                 List.of(one.row().service(), one.row().grpc(), one.row().fallbackFor()), one));
-        return new Answer(
+        return new DatedReport(
                 answer.report(),
                 answer.nanos(),
                 answer.incarnation(),

@@ -60,7 +60,7 @@ public record CallTable(
     record DatedRow(Row row, Instant time, long nanos) {}
 
     /** The last report of a member, when it arrived, and all rows of that member that are still known. */
-    record Answer(CallReport report, long nanos, long incarnation, List<DatedRow> rows) {}
+    record DatedReport(CallReport report, long nanos, long incarnation, List<DatedRow> rows) {}
 
     private record Pair(String caller, String service, boolean grpc, String fallbackFor) {}
 
@@ -74,14 +74,14 @@ public record CallTable(
             .thenComparing(Calls::protocol);
 
     /** @param answers has no entry for a member that was not asked yet, and null for one that did not answer */
-    static CallTable of(List<Member> members, Map<String, @Nullable Answer> answers, Duration interval) {
+    static CallTable of(List<Member> members, Map<String, @Nullable DatedReport> answers, Duration interval) {
         Map<String, Integer> all = new HashMap<>();
         Map<String, Integer> answering = new HashMap<>();
         Map<Pair, Sum> sums = new HashMap<>();
         List<String> unanswered = new ArrayList<>();
         List<String> partial = new ArrayList<>();
         for (Member member : members) {
-            Answer answer = answers.get(member.name());
+            DatedReport answer = answers.get(member.name());
             String caller = callerName(member, answer);
             all.merge(caller, 1, Integer::sum);
             if (answer != null) {
@@ -113,7 +113,7 @@ public record CallTable(
     }
 
     /** The tags come first, because certificates can vouch for them. */
-    private static String callerName(Member member, @Nullable Answer answer) {
+    private static String callerName(Member member, @Nullable DatedReport answer) {
         String offered = member.tags().getOrDefault(ServiceTags.SERVICE, "");
         String name = offered.isEmpty() && answer != null ? answer.report.application() : offered;
         return name.isEmpty() ? member.name() : lower(name);
