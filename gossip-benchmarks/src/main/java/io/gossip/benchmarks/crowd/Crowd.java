@@ -65,6 +65,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -87,6 +88,9 @@ final class Crowd implements AutoCloseable {
     final AtomicLong eventStreams = new AtomicLong();
 
     final List<StandIn> members = new CopyOnWriteArrayList<>();
+
+    /** Returns the answer of a member to the query with a name; null while all queries are about keys. */
+    volatile @Nullable BiFunction<StandIn, String, Bytes> answers;
 
     private final String network;
     private final int services;
@@ -345,6 +349,12 @@ final class Crowd implements AutoCloseable {
         }
         if (query.name().equals(Operation.USE.query())) {
             keys.use(NEXT_KEY);
+        }
+        BiFunction<StandIn, String, Bytes> own = answers;
+        if (own != null) {
+            Bytes data = own.apply(member, query.name());
+            send(member, new User(new QueryResponse(query.time(), query.id(), member.name, 0, data).encode()));
+            return;
         }
         WireOutput answer = new WireOutput(16);
         answer.put(8); // the type of an answer about keys
