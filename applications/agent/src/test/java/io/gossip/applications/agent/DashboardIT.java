@@ -72,8 +72,11 @@ class DashboardIT {
                         "shop",
                         billing.getBean(GossipNode.class).advertisedAddress().toString())) {
             await().atMost(Programs.PATIENCE)
-                    .until(() -> shop.getBean(DiscoveryClient.class).getServices().contains("billing")
-                            && billing.getBean(DiscoveryClient.class).getServices().contains("shop"));
+                    .until(() ->
+                            shop.getBean(DiscoveryClient.class).getServices().contains("billing")
+                                    && billing.getBean(DiscoveryClient.class)
+                                            .getServices()
+                                            .contains("shop"));
             var toBilling = timer.scheduleAtFixedRate(call(shop, "http://billing/flaky"), 0, 50, TimeUnit.MILLISECONDS);
             var toShop = timer.scheduleAtFixedRate(call(billing, "http://shop/well"), 0, 200, TimeUnit.MILLISECONDS);
             String prometheus = startPrometheus(programs, folder, shop);
@@ -120,7 +123,8 @@ class DashboardIT {
                     http_sd_configs:
                       - url: http://127.0.0.1:%s/actuator/gossiptargets
                         refresh_interval: 1s
-                """.formatted(member.getEnvironment().getProperty("local.server.port")));
+                """.formatted(
+                        member.getEnvironment().getProperty("local.server.port")));
         Program prometheus = programs.start(
                 "prometheus",
                 "--config.file=prometheus.yml",
