@@ -61,6 +61,7 @@ public final class CatalogView {
     private final LogLimiter complaints = new LogLimiter(System::nanoTime, Duration.ofMinutes(10), 100);
     private final SourceCache[] caches =
             Stream.of(Kind.values()).map(source -> new SourceCache()).toArray(SourceCache[]::new);
+    private final SourceCache ofCatalog = caches[Kind.CATALOG.ordinal()];
     private final InstanceSources.ListReader<ServiceInstance> reader =
             (source, lists, service) -> caches[source.ordinal()].find(lists, service);
 
@@ -103,8 +104,11 @@ public final class CatalogView {
      * @param service name of the service; case matters only if another service has the same name in another case
      * @return unmodifiable; the same object until the service changes
      */
+    @SuppressWarnings("ReferenceEquality") // see the class comment
     public List<ServiceInstance> instances(String service) {
-        return sources.find(service, reader);
+        Found known = ofCatalog.found;
+        List<ServiceInstance> usual = known.lists == sources.leadingCatalog() ? known.instances.get(service) : null;
+        return usual != null ? usual : sources.find(service, reader);
     }
 
     /** The instances of a service that replace those of all other registries; empty if there are none. */

@@ -102,6 +102,23 @@ class RegistriesTest {
     }
 
     @Test
+    void theEmergencyFileReplacesAListThatWasLookedUpBefore(@TempDir Path folder) throws IOException {
+        Path file = folder.resolve("file");
+        emergency = new EmergencyFile(file.toString(), kept);
+        CatalogView view = new CatalogView(new InstanceSources(
+                emergency,
+                new CatalogSource(new ServiceCatalog(() -> members), () -> CompletableFuture.completedFuture(null))));
+        assertThat(view.instances("billing")).isSameAs(view.instances("billing"));
+
+        Files.writeString(file, "{ \"billing\": [ { \"host\": \"b\", \"port\": 81 } ] }");
+        emergency.read();
+
+        assertThat(view.instances("billing"))
+                .extracting(ServiceInstance::getHost)
+                .containsExactly("b");
+    }
+
+    @Test
     void aKeptListServesUntilTheClusterHasAnInstance() {
         Registries registries = with();
         kept.keep(Catalog.of(members));

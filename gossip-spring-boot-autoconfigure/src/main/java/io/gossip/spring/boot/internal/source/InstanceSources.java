@@ -12,6 +12,7 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -31,12 +32,26 @@ public final class InstanceSources {
 
     private final InstanceSource[] sources;
     private final Kind[] kinds;
+    private final @Nullable ListedSource emergencyFile;
+    private final @Nullable CatalogSource catalog;
 
     public InstanceSources(InstanceSource... sources) {
         this.sources = Stream.of(sources)
                 .sorted(Comparator.comparing(InstanceSource::kind))
                 .toArray(InstanceSource[]::new);
         this.kinds = Stream.of(this.sources).map(InstanceSource::kind).toArray(Kind[]::new);
+        boolean hasFile = kinds[0] == Kind.EMERGENCY_FILE;
+        this.emergencyFile = hasFile && this.sources[0] instanceof ListedSource file ? file : null;
+        int next = emergencyFile == null ? 0 : 1;
+        this.catalog = next < kinds.length && this.sources[next] instanceof CatalogSource own ? own : null;
+    }
+
+    /** The catalog's lists if no source before it lists anything, and otherwise none. Quicker than {@link #find}. */
+    @SuppressWarnings("ReferenceEquality") // empty lists are always this object
+    public ServiceLists leadingCatalog() {
+        return catalog != null && (emergencyFile == null || emergencyFile.current() == ServiceLists.NONE)
+                ? catalog.current()
+                : ServiceLists.NONE;
     }
 
     /** The list of the first source that has the service; empty if none has. */
