@@ -36,6 +36,7 @@ import org.springframework.cloud.client.ServiceInstance;
  * find it outdated both convert; the results are equal.
  */
 @Internal
+@SuppressWarnings("EnumOrdinal") // an array of caches is the quickest, and no ordinal is stored
 public final class CatalogView {
 
     private static final Logger log = LoggerFactory.getLogger(CatalogView.class);
