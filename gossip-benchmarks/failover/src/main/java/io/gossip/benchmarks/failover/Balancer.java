@@ -2,6 +2,7 @@ package io.gossip.benchmarks.failover;
 
 import io.gossip.benchmarks.failover.HostProcess.RemoteCaller;
 import io.gossip.benchmarks.failover.HostProcess.RemoteInstance;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
@@ -24,13 +25,13 @@ enum Balancer {
     /** A service that runs. */
     record Service(String name, Discovery discovery, List<RemoteInstance> instances) {}
 
-    /** Returns a source of callers. They share nothing but a proxy or a cluster. */
-    Supplier<RemoteCaller> callers(Lab lab, HostProcess host, Service service) {
+    /** Returns a source of callers, which have this timeout. They share nothing but a proxy or a cluster. */
+    Supplier<RemoteCaller> callers(Lab lab, HostProcess host, Service service, Duration timeout) {
         return switch (this) {
             case GOSSIP -> () -> host.balancedCaller(service.name, service.discovery.next());
             case FINAGLE -> () -> host.finagleCaller(service.instances);
             case HAPROXY -> {
-                String proxy = startProxy(lab, service);
+                String proxy = startProxy(lab, service, timeout);
                 yield () -> host.directCaller(proxy);
             }
             case SPRING ->
@@ -41,7 +42,7 @@ enum Balancer {
     }
 
     /** Fewest connections, active checks of the readiness probe, and passive checks of the answers. */
-    private static String startProxy(Lab lab, Service service) {
+    private static String startProxy(Lab lab, Service service, Duration timeout) {
         int port = Lab.port();
         List<String> lines = new ArrayList<>(List.of(
                 "global",
@@ -52,7 +53,8 @@ enum Balancer {
                 "  balance leastconn",
                 "  timeout connect 1s",
                 "  timeout client 60s",
-                "  timeout server 900ms", // below that of the callers, or the proxy would not see a timeout
+                // Below that of the callers, or the proxy would not see a timeout.
+                "  timeout server " + timeout.minusMillis(100).toMillis() + "ms",
                 "  option httpchk GET /actuator/health/readiness",
                 "  default-server check inter 2s downinter 5s observe layer7 error-limit 5 on-error mark-down"));
         service.instances.forEach(instance -> lines.add("  server s" + instance.port() + " " + instance.address()));

@@ -2,6 +2,7 @@ package io.gossip.benchmarks.failover;
 
 import java.time.Duration;
 import java.util.Queue;
+import java.util.Random;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutorService;
@@ -13,7 +14,10 @@ import java.util.stream.Stream;
 /** Calls a service with some client, and remembers the calls. */
 final class Caller {
 
-    static final Duration TIMEOUT = Duration.ofSeconds(1);
+    /** The system property with the timeout of all callers in a JVM, in milliseconds. */
+    static final String TIMEOUT_PROPERTY = "caller.timeout";
+
+    static final Duration TIMEOUT = Duration.ofMillis(Long.getLong(TIMEOUT_PROPERTY, 1_000));
 
     private final String name;
     private final Callable<String> client;
@@ -42,6 +46,14 @@ final class Caller {
             call();
         }
         ticks.scheduleAtFixedRate(() -> threads.execute(this::call), 0, 1_000_000 / perSecond, TimeUnit.MICROSECONDS);
+    }
+
+    /** Begins calls at random times within the next seconds, whether or not earlier calls have ended. */
+    @SuppressWarnings("FutureReturnValueIgnored") // each call records its result
+    void callAtRandom(int count, int seconds, long seed) {
+        new Random(seed)
+                .longs(count, 0, TimeUnit.SECONDS.toMicros(seconds))
+                .forEach(micros -> ticks.schedule(() -> threads.execute(this::call), micros, TimeUnit.MICROSECONDS));
     }
 
     void stop() {

@@ -4,12 +4,14 @@ import io.gossip.benchmarks.failover.Failover.Event;
 import io.gossip.benchmarks.failover.Failover.Variant;
 import io.gossip.benchmarks.failover.Sickness.Outcome;
 import io.gossip.benchmarks.failover.Sickness.Scenario;
+import io.gossip.benchmarks.failover.TailLatency.Latency;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** The chart of the README: bars for a killed, a frozen and a sick instance, all to one scale. */
+/** The charts of the README. All bars of a chart have one scale. */
 final class Chart {
 
     private static final List<Variant> REGISTRIES =
@@ -19,6 +21,7 @@ final class Chart {
     private static final int LEFT = 226;
     private static final int COLUMN = 138;
     private static final int BAR = 92;
+    private static final int LONG_BAR = 330;
     private static final int ROW = 26;
     /** What an instance gets in 20 s if it is not avoided. */
     private static final double FULL_BAR = 334;
@@ -28,8 +31,8 @@ final class Chart {
 
     private Chart() {}
 
-    /** Returns nothing until all that it shows has been measured. */
-    static Optional<String> draw() {
+    /** A killed, a frozen and a sick instance. Returns nothing until all that it shows has been measured. */
+    static Optional<String> ofFailures() {
         Chart chart = new Chart();
         chart.heading("Dead: calls that fail", "killed", "frozen");
         for (Variant variant : REGISTRIES) {
@@ -55,7 +58,43 @@ final class Chart {
             }
             chart.row(balancer.label, balancer == Balancer.GOSSIP, cells);
         }
-        return Optional.of(chart.svg());
+        return Optional.of(chart.svg(
+                "Calls that suffer when one of three instances is killed, frozen or sick",
+                "One of three instances is killed, frozen or sick",
+                "50 calls a second; a sickness lasts 20 s; fewer is better"));
+    }
+
+    /** The 99th percentiles with busy instances. Returns nothing until all have been measured. */
+    static Optional<String> ofLatency() {
+        List<Latency> all = Stream.of(TailLatency.Scenario.values())
+                .flatMap(scenario ->
+                        Stream.of(Balancer.values()).flatMap(balancer -> Latency.read(balancer, scenario).stream()))
+                .toList();
+        if (all.size() < TailLatency.Scenario.values().length * Balancer.values().length) {
+            return Optional.empty();
+        }
+        double longest = all.stream().mapToLong(Latency::p99Millis).max().orElseThrow();
+        Iterator<Latency> cells = all.iterator();
+        Chart chart = new Chart();
+        for (TailLatency.Scenario scenario : TailLatency.Scenario.values()) {
+            chart.heading(scenario.label.substring(0, 1).toUpperCase(Locale.ROOT) + scenario.label.substring(1));
+            for (Balancer balancer : Balancer.values()) {
+                long millis = cells.next().p99Millis();
+                chart.longRow(balancer.label, balancer == Balancer.GOSSIP, millis / longest, millis);
+            }
+        }
+        return Optional.of(chart.svg(
+                "The 99th percentile of the latency of calls to busy instances, with four load balancers",
+                "The 99th percentile of the latency",
+                "Three callers, three instances, 100 ms of work for a call; shorter is better"));
+    }
+
+    private void longRow(String label, boolean ours, double length, long millis) {
+        y += ROW;
+        String style = ours ? "strong" : "plain";
+        text(14, style, label);
+        bar(LEFT, ours ? "ours" : "weak", LONG_BAR * length);
+        text(LEFT + (int) (LONG_BAR * length) + 6, style, String.format(Locale.ROOT, "%,d ms", millis));
     }
 
     private void heading(String title, String... columns) {
@@ -92,15 +131,16 @@ final class Chart {
                 width));
     }
 
-    private String svg() {
+    private String svg(String description, String title, String subtitle) {
         return """
                 <svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 640 %1$d" width="640" role="img" aria-labelledby="title">
-                <title id="title">Calls that suffer when one of three instances is killed, frozen or sick</title>
+                <title id="title">%4$s</title>
                 <style>
                 text { font: 15px system-ui, -apple-system, "Segoe UI", Roboto, sans-serif; fill: #1f2328 }
                 .page { fill: #ffffff; stroke: #d1d9e0 }
                 .track { fill: #eaeef2 }
                 .failed { fill: #d1242f; shape-rendering: crispEdges }
+                .ours { fill: #0969da }
                 .strong { font-weight: 600 }
                 .weak { fill: #59636e }
                 .large { font-size: 19px }
@@ -109,13 +149,14 @@ final class Chart {
                 .page { fill: #0d1117; stroke: #3d444d }
                 .track { fill: #262c36 }
                 .failed { fill: #ff7b72 }
+                .ours { fill: #4493f8 }
                 .weak { fill: #9198a1 }
                 }
                 </style>
                 <rect class="page" x="0.5" y="0.5" width="639" height="%2$d" rx="8"/>
-                <text class="strong large" x="14" y="28">One of three instances is killed, frozen or sick</text>
-                <text class="weak" x="14" y="50">50 calls a second; a sickness lasts 20 s; fewer is better</text>
+                <text class="strong large" x="14" y="28">%5$s</text>
+                <text class="weak" x="14" y="50">%6$s</text>
                 %3$s</svg>
-                """.formatted(y + 18, y + 17, body);
+                """.formatted(y + 18, y + 17, body, description, title, subtitle);
     }
 }

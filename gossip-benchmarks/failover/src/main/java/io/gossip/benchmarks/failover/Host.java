@@ -69,6 +69,14 @@ public final class Host {
             case "direct" -> callers.put(name, new Caller(name, SpringClient.direct(first)));
             case "finagle" -> callers.put(name, new Caller(name, FinagleClient.of(name, first)));
             case "become" -> instance(name).become(Instance.Condition.valueOf(first));
+            case "limit" ->
+                instance(name).limit(new Workers(Workers.Machines.valueOf(first), Integer.parseInt(arguments.get(1))));
+            case "random" ->
+                callers.get(name)
+                        .callAtRandom(
+                                Integer.parseInt(first),
+                                Integer.parseInt(arguments.get(1)),
+                                Long.parseLong(arguments.get(2)));
             case "start" -> {
                 callers.get(name).start(Integer.parseInt(first), hasCalled ? 1 : WARM_UP_CALLS);
                 hasCalled = true;

@@ -25,6 +25,11 @@ final class HostProcess {
             host.ask("become", address(), condition.name());
         }
 
+        /** Lets it work like one of these machines. */
+        void limit(Workers.Machines machines, int number) {
+            host.ask("limit", address(), machines.name(), Integer.toString(number));
+        }
+
         List<Long> arrivalsSince(long millis) {
             return items(host.ask("arrivals", address(), Long.toString(millis)))
                     .map(Long::valueOf)
@@ -37,6 +42,10 @@ final class HostProcess {
 
         void start(int perSecond) {
             host.ask("start", name, Integer.toString(perSecond));
+        }
+
+        void callAtRandom(int calls, int seconds, long seed) {
+            host.ask("random", name, Integer.toString(calls), Integer.toString(seconds), Long.toString(seed));
         }
 
         void stop() {

@@ -41,6 +41,9 @@ class Instance {
     private final Queue<Long> arrivals = new ConcurrentLinkedQueue<>();
     private volatile Condition condition = Condition.IDLE;
 
+    /** Null while its capacity has no limit. */
+    private volatile Workers workers;
+
     Instance(Environment environment) {
         port = environment.getRequiredProperty("server.port");
     }
@@ -57,10 +60,17 @@ class Instance {
         if (now != Condition.IDLE) {
             arrivals.add(System.currentTimeMillis());
         }
+        if (workers != null) {
+            workers.serve();
+        }
         if (now.millis > 0) {
             Thread.sleep(now.millis);
         }
         return ResponseEntity.status(now == Condition.FAILS ? 500 : 200).body(port);
+    }
+
+    void limit(Workers next) {
+        workers = next;
     }
 
     void become(Condition next) {

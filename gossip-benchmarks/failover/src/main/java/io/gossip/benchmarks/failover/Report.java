@@ -5,6 +5,7 @@ import io.gossip.benchmarks.failover.Failover.Variant;
 import io.gossip.benchmarks.failover.Instance.Condition;
 import io.gossip.benchmarks.failover.Sickness.Outcome;
 import io.gossip.benchmarks.failover.Sickness.Scenario;
+import io.gossip.benchmarks.failover.TailLatency.Latency;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,11 +19,11 @@ import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Prints the table of a measurement, or writes the tables and the chart of all that has been measured into the documentation. */
+/** Prints the table of a measurement, or writes the tables and the charts of all that has been measured into the documentation. */
 public final class Report {
 
     private static final Map<String, Supplier<String>> TABLES =
-            Map.of("dead", Report::dead, "sick", Report::sick, "overhead", Report::overhead);
+            Map.of("dead", Report::dead, "sick", Report::sick, "latency", Report::latency, "overhead", Report::overhead);
 
     private Report() {}
 
@@ -43,11 +44,15 @@ public final class Report {
             text = replace(text, table.getKey(), table.getValue().get());
         }
         Files.writeString(page, text);
-        Optional<String> chart = Chart.draw();
+        write(page.resolveSibling("failover.svg"), Chart.ofFailures());
+        write(page.resolveSibling("latency.svg"), Chart.ofLatency());
+    }
+
+    private static void write(Path file, Optional<String> chart) throws IOException {
         if (chart.isPresent()) {
-            Files.writeString(page.resolveSibling("failover.svg"), chart.orElseThrow());
+            Files.writeString(file, chart.orElseThrow());
         } else {
-            System.err.println("The chart is unchanged, because not all of its figures have been measured.");
+            System.err.println(file.getFileName() + " is unchanged, because not all of its figures have been measured.");
         }
     }
 
@@ -133,6 +138,27 @@ public final class Report {
                 outcome.recoveryMillis() < 0
                         ? "over " + Sickness.RECOVERY_SECONDS
                         : Long.toString(Math.round(outcome.recoveryMillis() / 1e3)));
+    }
+
+    private static String latency() {
+        List<List<String>> rows = new ArrayList<>();
+        for (TailLatency.Scenario scenario : TailLatency.Scenario.values()) {
+            List<String> row = new ArrayList<>(List.of(scenario.label));
+            for (Balancer balancer : Balancer.values()) {
+                Latency.read(balancer, scenario).map(Report::cell).ifPresent(row::add);
+            }
+            if (row.size() > Balancer.values().length) {
+                rows.add(row);
+            }
+        }
+        List<String> head = new ArrayList<>(List.of("**99th percentile** · median"));
+        Stream.of(Balancer.values()).forEach(balancer -> head.add(balancer.label));
+        return table(head, rows);
+    }
+
+    private static String cell(Latency latency) {
+        return String.format(Locale.ROOT, "**%,d ms** · %,d ms", latency.p99Millis(), latency.medianMillis())
+                + (latency.failed() > 0 ? " · " + latency.failed() + " of " + latency.calls() + " fail" : "");
     }
 
     private record Round(long gossip, long spring) {}

@@ -29,7 +29,7 @@ public final class Sickness {
     private static final long SICK_MILLIS = 20_000;
     private static final long SHARE_MILLIS = 3_000;
 
-    private static final List<String> READINESS = List.of(
+    static final List<String> READINESS = List.of(
             "management.endpoint.health.probes.enabled=true",
             "management.endpoint.health.group.readiness.include=readinessState,database");
 
@@ -175,7 +175,8 @@ public final class Sickness {
             List<Run> runs = new ArrayList<>();
             for (int i = 0; i < scenarios.size(); i++) {
                 Scenario scenario = scenarios.get(i);
-                List<RemoteCaller> callers = Stream.generate(balancer.callers(own, host, services.get(i)))
+                List<RemoteCaller> callers = Stream.generate(
+                                balancer.callers(own, host, services.get(i), Caller.TIMEOUT))
                         .limit(scenario.callers)
                         .toList();
                 runs.add(new Run(scenario, services.get(i).instances().get(1), callers));
