@@ -79,8 +79,6 @@ final class Cluster implements AutoCloseable {
         List<String> all = new ArrayList<>(List.of(
                 "gossip.bind-port=0",
                 "gossip.seeds=" + seed(),
-                // Otherwise callers would avoid the unreachable instance after the first call.
-                "gossip.loadbalancer.learn-from-calls=false",
                 "server.port=0",
                 "server.address=127.0.0.1",
                 "management.endpoints.web.exposure.include=*"));
@@ -93,6 +91,8 @@ final class Cluster implements AutoCloseable {
                 .main(application)
                 .web(type)
                 .properties("gossip.registration.drain-delay=0s")
+                // Otherwise callers would avoid the unreachable instance after the first call.
+                .properties("gossip.loadbalancer.learn-from-calls=false")
                 .run(all.stream().map(property -> "--" + property).toArray(String[]::new));
         applications.push(context);
         return context;

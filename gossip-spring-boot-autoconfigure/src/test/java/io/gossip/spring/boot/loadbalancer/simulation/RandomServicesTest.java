@@ -29,6 +29,9 @@ class RandomServicesTest {
     /** The seeds from 0 to this have figures of the release. */
     private static final int RECORDED = 1_000;
 
+    /** So many of those are slower than with round robin with the release. */
+    private static final int SLOWER_IN_RELEASE = 15;
+
     /** The safeguards can mistake a service's ordinary errors for harm, and then stop avoiding. The release misses one in ten. */
     private static final int MISSES_ONE_IN = 6;
 
@@ -44,7 +47,7 @@ class RandomServicesTest {
             Files.writeString(Path.of(System.getProperty("services.chart")), Chart.of(all));
         }
         if (FIRST == 0 && COUNT >= RECORDED) {
-            compareWithRelease(Figures.byKind(all.subList(0, RECORDED)));
+            compareWithRelease(all.subList(0, RECORDED));
         }
         softly.assertAll();
     }
@@ -56,7 +59,11 @@ class RandomServicesTest {
         softly.assertAll();
     }
 
-    private void compareWithRelease(Map<String, Figures> now) throws IOException {
+    private void compareWithRelease(List<Comparison> services) throws IOException {
+        softly.assertThat(services.stream().filter(Comparison::isSlower).map(Comparison::seed))
+                .as("seeds of the services that are slower than with round robin")
+                .hasSizeLessThanOrEqualTo(SLOWER_IN_RELEASE);
+        Map<String, Figures> now = Figures.byKind(services);
         Files.writeString(Path.of("target", "figures.txt"), Figures.table(now));
         List<Figures> released = Figures.ofRelease();
         assertThat(released.stream().map(Figures::kind)).containsExactlyElementsOf(now.keySet());
@@ -84,7 +91,8 @@ class RandomServicesTest {
         System.out.printf(
                 Locale.ROOT,
                 "Of %d services over %s, %d lose more calls than with round robin. On average they lose %.1f %% against %.1f %%. "
-                        + "Avoiding clearly pays in %d, and %d of those miss most of the gain.%s%s%n",
+                        + "Avoiding clearly pays in %d, and %d of those miss most of the gain. "
+                        + "%d are slower, and the 99th percentile is %.0f %% of that with round robin on average.%s%s%n",
                 count,
                 grpc ? "gRPC" : "HTTP",
                 worse.size(),
@@ -92,6 +100,8 @@ class RandomServicesTest {
                 average.plain(),
                 paying,
                 missed.size(),
+                all.stream().filter(Comparison::isSlower).count(),
+                average.tail(),
                 worse.isEmpty() ? "" : "\nWorse: " + worse,
                 missed.isEmpty() ? "" : "\nMissed: " + missed);
         softly.assertThat(worse.size()).as("services that do worse").isLessThanOrEqualTo(count / 1_000);
