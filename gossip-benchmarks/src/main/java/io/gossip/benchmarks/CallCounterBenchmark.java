@@ -12,6 +12,7 @@ public class CallCounterBenchmark extends MicroBenchmark {
     /** One call. */
     @Benchmark
     public void count() {
+        counter.begin();
         counter.count(Outcome.SUCCEEDED);
     }
 }

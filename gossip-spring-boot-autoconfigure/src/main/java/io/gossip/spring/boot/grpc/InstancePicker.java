@@ -2,6 +2,7 @@ package io.gossip.spring.boot.grpc;
 
 import io.gossip.spring.boot.grpc.Connection.Stage;
 import io.gossip.spring.boot.grpc.Connection.State;
+import io.gossip.spring.boot.internal.Outcome;
 import io.gossip.spring.boot.loadbalancer.internal.BalancedService;
 import io.gossip.spring.boot.loadbalancer.internal.InstanceAddress;
 import io.gossip.spring.boot.loadbalancer.internal.Keys;
@@ -126,7 +127,11 @@ final class InstancePicker extends SubchannelPicker {
         String key = keyOf(call.getHeaders());
         ServiceInstance owner = key == null || all.isEmpty() ? null : owner(key, earlierAttempts(call.getHeaders()));
         if (owner == null && ready.isEmpty()) {
-            return notReady.pickSubchannel(call);
+            PickResult result = notReady.pickSubchannel(call);
+            if (!result.getStatus().isOk() && !call.getCallOptions().isWaitForReady()) {
+                service.ended(call, Outcome.UNSENT);
+            }
+            return result;
         }
         ServiceInstance instance = owner != null ? owner : next();
         PickResult result = of(instance).picker().pickSubchannel(call);

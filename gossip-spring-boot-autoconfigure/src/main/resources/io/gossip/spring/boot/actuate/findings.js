@@ -182,7 +182,7 @@ function serviceFindings(instances, { rows }, now) {
     if (failing.has(key)) {
       const [worst] = failing.get(key);
       add("bad", percent(worst.failedShare) + " of the calls from " + worst.caller + " fail",
-        parts.length === 0 && "The service has no instance, all its instances fail alike, or the calls have a key that ties them to a sick one.",
+        parts.length === 0 && "The service has no instance, all its instances fail or hang alike, or the calls have a key that ties them to a sick one.",
         parts.length === 0 && "Look at the logs of the caller and of the service.");
     }
     if (away.has(key)) {

@@ -43,7 +43,9 @@ function complete({ time, cluster = {}, views = [], roundTrips, news, expectedMe
   emergencyFile, calls: table, troubled = [], changes = [], refreshMillis = LOOK_EVERY }) {
   const { self = {}, members = [], services = {}, avoided = [] } = cluster;
   const history = [...changes, ...cluster.history ?? []].sort((a, b) => Date.parse(b.time) - Date.parse(a.time));
-  const calls = { rows: [], unanswered: [], partial: [], ...table }, instances = withTrouble(services, troubled, calls.rows, avoided, self);
+  const calls = { rows: [], unanswered: [], partial: [], ...table };
+  /* An application that does not count its calls is missing from the table. */
+  const instances = withTrouble(services, troubled, calls.rows, calls.unanswered.includes(self.name) ? avoided : [], self);
   const viewOf = new Map(views.map(view => [view.member, view])), instancesOf = new Map(members.map(member => [member.name, []]));
   const guests = []; // Eureka clients and imported instances, which are no members
   for (const instance of instances) {
@@ -87,7 +89,6 @@ function withTrouble(services, troubled, rows, avoidedHere, self) {
     instance.avoidedBy.push({ caller, ...avoided });
   };
   for (const row of rows) for (const avoided of row.avoided) note(row.service, row.caller, avoided);
-  /* An application that does not count its calls is missing from the table. */
   for (const avoided of avoidedHere.filter(({ service }) => !service.endsWith(" (fallback)"))) {
     const service = avoided.service.replace(/ \(gRPC\)$/, "");
     if (!byAddress.get(place(service, avoided.address))?.avoidedBy.length) note(service, self.name, avoided);

@@ -77,6 +77,17 @@ class CallRecorderTest {
     }
 
     @Test
+    void aCallThatFindsNoConnectionHasFailed() {
+        FakeChannel channel = new FakeChannel(billing, port -> ConnectivityState.TRANSIENT_FAILURE);
+        channel.list(OWN, FALLBACK);
+
+        channel.call(new Metadata());
+
+        assertThat(services.calls().stream().mapToDouble(Row::failuresPerSecond).sum())
+                .isPositive();
+    }
+
+    @Test
     void aNameThatNoInstanceHasEverHadGetsNoRow() {
         services.grpc("from-a-request", () -> null).refresh();
 

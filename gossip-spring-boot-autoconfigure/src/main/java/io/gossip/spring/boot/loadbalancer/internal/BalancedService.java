@@ -256,6 +256,7 @@ public final class BalancedService {
      * must not speak against its owner.
      */
     public void started(ServiceInstance instance, Object call, boolean hasKey) {
+        counter.begin();
         if (!hasKey) {
             judge.started(InstanceAddress.of(instance), call);
         }
