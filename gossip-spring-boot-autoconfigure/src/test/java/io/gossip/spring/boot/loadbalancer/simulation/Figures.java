@@ -28,6 +28,9 @@ record Figures(String kind, double plain, double lost, double avoidable, double 
     /** The same for the latency, in which a single service can differ tenfold. */
     private static final double CLEARLY_SLOWER = 3;
 
+    /** With fewer services in which avoiding pays, the luck of one decides their average, so it is left at 0. */
+    private static final int MIN_PAYING = 4;
+
     static Map<String, Figures> byKind(List<Comparison> services) {
         Map<String, List<Comparison>> groups = new TreeMap<>(Map.of("all", services));
         services.forEach(service -> service.kinds()
@@ -40,9 +43,7 @@ record Figures(String kind, double plain, double lost, double avoidable, double 
                         kind,
                         average(group, any -> any.roundRobin().lost()),
                         average(group, any -> any.ours().lost()),
-                        average(
-                                group.stream().filter(Comparison::avoidingPays).toList(),
-                                any -> any.ours().avoidable()),
+                        avoidableIn(group),
                         100 * Math.exp(average(group, any -> Math.log(any.tailRatio()))))));
         return figures;
     }
@@ -65,6 +66,12 @@ record Figures(String kind, double plain, double lost, double avoidable, double 
 
     static String table(Map<String, Figures> all) {
         return all.values().stream().map(Figures::toString).collect(joining("\n", "", "\n"));
+    }
+
+    private static double avoidableIn(List<Comparison> services) {
+        List<Comparison> paying =
+                services.stream().filter(Comparison::avoidingPays).toList();
+        return paying.size() < MIN_PAYING ? 0 : average(paying, any -> any.ours().avoidable());
     }
 
     private static double average(List<Comparison> services, ToDoubleFunction<Comparison> figure) {
