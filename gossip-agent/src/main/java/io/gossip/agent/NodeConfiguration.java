@@ -1,6 +1,7 @@
 package io.gossip.agent;
 
 import io.gossip.spring.boot.GossipAutoConfiguration;
+import io.gossip.spring.boot.internal.calls.GossipCallsAutoConfiguration;
 import io.gossip.spring.boot.registry.GossipServiceRegistryAutoConfiguration;
 import org.springframework.boot.autoconfigure.ssl.SslAutoConfiguration;
 import org.springframework.cloud.client.serviceregistry.AutoServiceRegistrationAutoConfiguration;
@@ -18,6 +19,7 @@ import org.springframework.context.annotation.Import;
     AutoServiceRegistrationAutoConfiguration.class,
     GossipAutoConfiguration.class,
     GossipServiceRegistryAutoConfiguration.class,
+    GossipCallsAutoConfiguration.class,
     Tasks.class
 })
 final class NodeConfiguration {}

@@ -66,6 +66,9 @@ class AgentApplicationIT {
                     await().until(() ->
                             member(seed, group).anyMatch(it -> it.tags().containsKey("service")));
                     member(seed, group).forEach(it -> tags.add(it.tags()));
+                    await().alias("it tells the cluster page its service")
+                            .until(() -> seed.serf().callReports().ask(List.of(group)).join().values().stream()
+                                    .anyMatch(report -> report.application().equals("shop")));
                 }
                 await().until(() -> member(seed, group).allMatch(it -> it.status() == MemberStatus.LEFT));
             }

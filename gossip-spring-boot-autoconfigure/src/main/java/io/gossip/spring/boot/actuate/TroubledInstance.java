@@ -56,9 +56,16 @@ record TroubledInstance(
             if (report != null) {
                 Map<String, String> tags = new HashMap<>(member.tags());
                 tags.put(ServiceTags.SERVICE, report.application());
-                ServiceTags.fromMember(new Member(
-                                member.name(), member.address(), tags, member.status(), member.versions(), 0))
-                        .forEach(instance -> found.add(of(instance, whyWithdrawn(report))));
+                List<ServiceInstance> withheld = ServiceTags.fromMember(
+                        new Member(member.name(), member.address(), tags, member.status(), member.versions(), 0));
+                withheld.forEach(instance -> found.add(of(instance, whyWithdrawn(report))));
+                if (withheld.isEmpty()
+                        && !report.ready()
+                        && !report.application().isEmpty()) {
+                    // An application announces its port when it is first ready.
+                    String name = member.name();
+                    found.add(new TroubledInstance(report.application(), name, name, "", null, whyWithdrawn(report)));
+                }
             }
         }
         return found;

@@ -61,6 +61,14 @@ class TroubledInstanceTest {
     }
 
     @Test
+    void anApplicationThatIsStillStartingIsNotReady() {
+        announce("b1");
+        reports.put("b1", new CallReport("billing", false, 0, List.of()));
+
+        assertThat(troubled()).containsExactly(new TroubledInstance("billing", "b1", "b1", "", null, "not_ready"));
+    }
+
+    @Test
     void theHistoryHasEachChangeOnce() {
         announce("b1", "service", "billing", "port", "1");
         announce("b1", "service", "billing", "port", "1", "gossip-failing", "true");

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.tuple;
 
 import io.gossip.serf.internal.CallReport.Row;
 import io.gossip.spring.boot.GossipProperties.Loadbalancer;
+import io.gossip.spring.boot.internal.Outcome;
 import io.gossip.spring.boot.loadbalancer.internal.BalancedService;
 import io.gossip.spring.boot.loadbalancer.internal.BalancedServices;
 import io.grpc.ConnectivityState;
@@ -88,10 +89,14 @@ class CallRecorderTest {
     }
 
     @Test
-    void aNameThatNoInstanceHasEverHadGetsNoRow() {
-        services.grpc("from-a-request", () -> null).refresh();
+    void namesThatNoInstanceHasEverHadShareOneRowThatDoesNotShowThem() {
+        for (String name : List.of("from-a-request", "misspelled")) {
+            services.grpc(name, () -> null).ended(name, Outcome.UNSENT);
+        }
 
-        assertThat(services.calls()).extracting(Row::service).containsExactly("billing", "west");
+        Row row = services.report().get(0);
+        assertThat(services.report()).extracting(Row::service).containsExactly("(unknown service)");
+        assertThat(row.failuresPerSecond()).isGreaterThan(0.15).isEqualTo(row.callsPerSecond());
     }
 
     private static ServiceInstance instance(String service, int port) {

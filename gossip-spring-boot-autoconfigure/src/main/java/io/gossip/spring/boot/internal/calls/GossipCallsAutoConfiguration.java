@@ -38,9 +38,7 @@ public final class GossipCallsAutoConfiguration {
         CalledServices services = called.getIfAvailable(() -> List::of);
         ApplicationAvailability state = availability.getIfUnique();
         Supplier<@Nullable CallReport> own = () -> {
-            List<CallReport.Row> rows = services.calls().stream()
-                    .filter(row -> row.idleSeconds() >= 0 || row.hasTrouble())
-                    .toList();
+            List<CallReport.Row> rows = services.report();
             boolean ready = state == null || state.getReadinessState() == ReadinessState.ACCEPTING_TRAFFIC;
             return properties.loadbalancer().learnFromCalls() ? new CallReport(name, ready, rows.size(), rows) : null;
         };

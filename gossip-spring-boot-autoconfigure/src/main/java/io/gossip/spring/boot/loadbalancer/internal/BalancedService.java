@@ -10,6 +10,7 @@ import io.gossip.spring.boot.internal.Outcome;
 import io.gossip.spring.boot.internal.SelfReport;
 import io.gossip.spring.boot.internal.ServiceSettings;
 import io.gossip.spring.boot.internal.calls.CallCounter;
+import io.gossip.spring.boot.internal.calls.CalledServices;
 import io.gossip.spring.boot.loadbalancer.internal.sickness.Judge;
 import io.gossip.spring.boot.loadbalancer.internal.sickness.Reason;
 import io.gossip.spring.boot.loadbalancer.internal.sickness.Ruling;
@@ -280,12 +281,13 @@ public final class BalancedService {
         return repeated.sum();
     }
 
-    /** The rows of this service and its fallback for the cluster page; none unless the service exists. */
+    /** The rows of this service and its fallback for the cluster page. */
     Stream<CallReport.Row> calls() {
-        if (name.fallback() || !exists.isDone()) {
+        if (name.fallback()) {
             return Stream.empty();
         }
-        CallReport.Row own = counter.row(name.called(), name.grpc(), "", avoided());
+        String called = exists.isDone() ? name.called() : CalledServices.UNKNOWN;
+        CallReport.Row own = counter.row(called, name.grpc(), "", avoided());
         if (failover == null) {
             return Stream.of(own);
         }

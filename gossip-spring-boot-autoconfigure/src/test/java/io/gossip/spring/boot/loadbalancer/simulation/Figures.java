@@ -71,7 +71,9 @@ record Figures(String kind, double plain, double lost, double avoidable, double 
     private static double avoidableIn(List<Comparison> services) {
         List<Comparison> paying =
                 services.stream().filter(Comparison::avoidingPays).toList();
-        return paying.size() < MIN_PAYING ? 0 : average(paying, any -> any.ours().avoidable());
+        return paying.size() < MIN_PAYING
+                ? 0
+                : average(paying, any -> any.ours().avoidable());
     }
 
     private static double average(List<Comparison> services, ToDoubleFunction<Comparison> figure) {
