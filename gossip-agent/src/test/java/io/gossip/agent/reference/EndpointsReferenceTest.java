@@ -110,7 +110,10 @@ class EndpointsReferenceTest {
         page.putAll("reason", Code.words(Cause.Reason.class));
         page.put("node-states", codes(Code.words(node.state().getDeclaringClass()), "or"));
         page.put("member-states", codes(Code.words(MemberStatus.class), "or"));
-        page.put("avoidance-reasons", codes(Code.words(Code.type("spring.boot.loadbalancer.internal.Reason")), "or"));
+        List<String> reasons = Code.words(Code.type("spring.boot.loadbalancer.internal.sickness.Reason")).stream()
+                .filter(reason -> !reason.equals("zone"))
+                .toList();
+        page.put("avoidance-reasons", codes(reasons, "or"));
     }
 
     private void putFields(String path, ResolvableType type) {

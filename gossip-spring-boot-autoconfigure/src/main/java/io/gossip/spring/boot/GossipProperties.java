@@ -792,10 +792,11 @@ public record GossipProperties(
      * @param retryRefused Whether to send a call to another instance if the chosen one refuses the connection. A call
      *     that is not idempotent is still sent at most once.
      * @param avoidSick Whether to avoid instances whose calls fail, hang or are much slower than those of the other
-     *     instances. Needs gossip.loadbalancer.learn-from-calls.
+     *     instances, and to let an instance with fewer open calls take the turn of a busier one. Needs
+     *     gossip.loadbalancer.learn-from-calls.
      * @param useWeights Whether the metadata "weight" of an instance determines its share of the calls.
      * @param avoidSickExcept Services to which gossip.loadbalancer.avoid-sick does not apply, separated by commas; case
-     *     does not matter.
+     *     does not matter. Their instances take strict turns.
      * @param zoneOverload Highest load that the preference for the caller's zone may put on an instance, as a multiple
      *     of the average load: 1 or more, such as 1.25. Further calls go to other zones. By default no limit.
      * @param keyHeaders For each service, the header or gRPC metadata with the key of a call, as in
