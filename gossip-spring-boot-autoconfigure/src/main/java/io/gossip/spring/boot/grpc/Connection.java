@@ -36,7 +36,7 @@ final class Connection extends ForwardingLoadBalancerHelper {
     }
 
     /** What is known of a connection at one moment. */
-    record State(Stage stage, SubchannelPicker picker) {}
+    record SubchannelState(Stage stage, SubchannelPicker picker) {}
 
     /** As long as gRPC's {@code pick_first} waits for one address before it tries the next (RFC 8305). */
     private static final long OPENING_MILLIS = 250;
@@ -64,8 +64,8 @@ final class Connection extends ForwardingLoadBalancerHelper {
         policy.acceptResolvedAddresses(address);
     }
 
-    State state() {
-        return new State(stage, picker);
+    SubchannelState state() {
+        return new SubchannelState(stage, picker);
     }
 
     @Override

@@ -1,7 +1,7 @@
 package io.gossip.spring.boot.grpc;
 
 import io.gossip.spring.boot.grpc.Connection.Stage;
-import io.gossip.spring.boot.grpc.Connection.State;
+import io.gossip.spring.boot.grpc.Connection.SubchannelState;
 import io.gossip.spring.boot.internal.Outcome;
 import io.gossip.spring.boot.loadbalancer.internal.BalancedService;
 import io.gossip.spring.boot.loadbalancer.internal.InstanceAddress;
@@ -64,7 +64,7 @@ final class InstancePicker extends SubchannelPicker {
     private final Target target;
     private final Consumer<Metadata> onCall;
     private final List<ServiceInstance> all;
-    private final IdentityHashMap<ServiceInstance, State> connections = new IdentityHashMap<>();
+    private final IdentityHashMap<ServiceInstance, SubchannelState> connections = new IdentityHashMap<>();
 
     /** Empty while calls without a key wait or fail. */
     private final List<ServiceInstance> ready;
@@ -79,7 +79,7 @@ final class InstancePicker extends SubchannelPicker {
     InstancePicker(
             Target target,
             Map<ServiceInstance, EquivalentAddressGroup> addresses,
-            Function<EquivalentAddressGroup, State> connectionTo,
+            Function<EquivalentAddressGroup, SubchannelState> connectionTo,
             Consumer<Metadata> onCall) {
         this.service = target.service;
         this.target = target;
@@ -91,8 +91,8 @@ final class InstancePicker extends SubchannelPicker {
         ready = waits ? List.of() : service.alive().best(at(Stage.READY).toList());
         notReady = connections.values().stream()
                 .filter(any -> any.stage() != Stage.READY)
-                .min(Comparator.comparing(State::stage))
-                .map(State::picker)
+                .min(Comparator.comparing(SubchannelState::stage))
+                .map(SubchannelState::picker)
                 .orElseGet(() -> new FixedResultPicker(PickResult.withError(Status.UNAVAILABLE.withDescription(
                         "No instance of the service '" + service.name().called() + "' is known"))));
     }
@@ -117,7 +117,7 @@ final class InstancePicker extends SubchannelPicker {
         return all.stream().filter(any -> of(any).stage() == stage);
     }
 
-    private State of(ServiceInstance instance) {
+    private SubchannelState of(ServiceInstance instance) {
         return Objects.requireNonNull(connections.get(instance));
     }
 

@@ -2,7 +2,7 @@ package io.gossip.spring.boot.grpc;
 
 import io.gossip.spring.boot.GossipProperties.Loadbalancer;
 import io.gossip.spring.boot.grpc.Connection.Stage;
-import io.gossip.spring.boot.grpc.Connection.State;
+import io.gossip.spring.boot.grpc.Connection.SubchannelState;
 import io.gossip.spring.boot.grpc.InstancePicker.Target;
 import io.gossip.spring.boot.loadbalancer.internal.BalancedService;
 import io.gossip.spring.boot.loadbalancer.internal.Failover;
@@ -171,7 +171,7 @@ final class RoutingPolicy extends LoadBalancer {
         return new Connection(channel, connect, one, this::connectionChanged);
     }
 
-    private void publish(Listing listing, Function<EquivalentAddressGroup, State> connectionTo) {
+    private void publish(Listing listing, Function<EquivalentAddressGroup, SubchannelState> connectionTo) {
         BalancedService service = listing.service();
         Failover failover = service.failover();
         Consumer<Metadata> stays = failover == null ? call -> {} : call -> failover.called(false);

@@ -201,12 +201,12 @@ final class SupplierChain {
     }
 
     /** Asks a supplier in the way that a link was asked, but perhaps on another thread. */
-    private interface Question extends Function<ServiceInstanceListSupplier, Flux<List<ServiceInstance>>> {}
+    private interface SupplierCall extends Function<ServiceInstanceListSupplier, Flux<List<ServiceInstance>>> {}
 
     private interface RankedAnswer {
 
         /** @param usual the answer of the link's delegate */
-        Flux<List<ServiceInstance>> to(Ranking ranking, Flux<List<ServiceInstance>> usual, Question ask);
+        Flux<List<ServiceInstance>> to(Ranking ranking, Flux<List<ServiceInstance>> usual, SupplierCall ask);
     }
 
     /** Asks its delegate as usual, unless the look-up has a ranking. */
@@ -229,7 +229,7 @@ final class SupplierChain {
             return answer(supplier -> supplier.get(request));
         }
 
-        private Flux<List<ServiceInstance>> answer(Question ask) {
+        private Flux<List<ServiceInstance>> answer(SupplierCall ask) {
             Flux<List<ServiceInstance>> usual = ask.apply(delegate); // at once, since it may read thread-local values
             return Flux.deferContextual(context ->
                     context.hasKey(Ranking.class) ? ranked.to(context.get(Ranking.class), usual, ask) : usual);
