@@ -419,7 +419,7 @@ public final class MemberlistNode {
         parts.watches.stop();
         parts.failureDetector.stop();
         parts.absence.stop();
-        parts.rollCall.stop();
+        parts.livenessCheck.stop();
         parts.gossiper.stop();
         parts.chains.stop();
         parts.pages.stop();
@@ -552,7 +552,7 @@ public final class MemberlistNode {
 
     private List<Inspection.OpenProbe> openPingsOutOfTurn() {
         List<Inspection.OpenProbe> probes = parts.failureDetector.openProbesOutOfTurn();
-        List<Inspection.OpenProbe> calls = parts.rollCall.openPings();
+        List<Inspection.OpenProbe> calls = parts.livenessCheck.openPings();
         return calls.isEmpty()
                 ? probes
                 : Stream.concat(probes.stream(), calls.stream()).toList();
@@ -564,7 +564,7 @@ public final class MemberlistNode {
      */
     private void stalled(long lateNanos) {
         parts.failureDetector.stalled();
-        parts.rollCall.stalled();
+        parts.livenessCheck.stalled();
         parts.absence.notice();
         parts.membership.extendSuspicions(lateNanos);
         parts.health.adjust(1);

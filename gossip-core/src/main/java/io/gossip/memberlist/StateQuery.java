@@ -1,7 +1,7 @@
 package io.gossip.memberlist;
 
 import io.gossip.internal.Internal;
-import io.gossip.memberlist.internal.delegate.Application;
+import io.gossip.memberlist.internal.delegate.DelegateInvoker;
 import io.gossip.memberlist.internal.join.Joiner;
 import io.gossip.memberlist.internal.link.StreamClient;
 import io.gossip.runtime.EventLoop;
@@ -104,7 +104,7 @@ public final class StateQuery {
     private void learn(PushPull state) {
         for (PushPullNode node : state.nodes()) {
             if (node.state().isMember()) {
-                members.put(node.name(), Application.node(node));
+                members.put(node.name(), DelegateInvoker.node(node));
             }
         }
         if (enough.test(members.values())) {

@@ -6,10 +6,10 @@ import io.gossip.runtime.Printable;
 import io.gossip.serf.internal.event.EventSender;
 import io.gossip.serf.internal.event.IncomingBatches;
 import io.gossip.serf.internal.event.UserEvents;
+import io.gossip.serf.internal.member.DirectAnnouncer;
 import io.gossip.serf.internal.member.MemberLifecycle;
 import io.gossip.serf.internal.member.MemberRow;
 import io.gossip.serf.internal.member.Members;
-import io.gossip.serf.internal.member.OwnNews;
 import io.gossip.serf.internal.message.Batch;
 import io.gossip.serf.internal.message.BatchReceipt;
 import io.gossip.serf.internal.message.Broadcasts;
@@ -23,7 +23,7 @@ import io.gossip.serf.internal.message.Relay;
 import io.gossip.serf.internal.message.SerfMessage;
 import io.gossip.serf.internal.message.UserEventMessage;
 import io.gossip.serf.internal.message.VersionMessage;
-import io.gossip.serf.internal.query.Mergers;
+import io.gossip.serf.internal.query.MergeDetector;
 import io.gossip.serf.internal.query.PendingQueries;
 import io.gossip.serf.internal.query.Queries;
 import io.gossip.wire.Address;
@@ -60,8 +60,8 @@ final class SerfDelegate implements NodeDelegate {
     private final Broadcasts broadcasts;
     private final EventSender direct;
     private final IncomingBatches batches;
-    private final OwnNews ownNews;
-    private final Mergers mergers;
+    private final DirectAnnouncer directAnnouncer;
+    private final MergeDetector mergeDetector;
     private final BiConsumer<Address, Bytes> sender;
     private final VersionMessage.Receiver attachments;
     private final MemberlistMetrics metrics;
@@ -91,8 +91,8 @@ final class SerfDelegate implements NodeDelegate {
             Broadcasts broadcasts,
             EventSender direct,
             IncomingBatches batches,
-            OwnNews ownNews,
-            Mergers mergers,
+            DirectAnnouncer directAnnouncer,
+            MergeDetector mergeDetector,
             BiConsumer<Address, Bytes> sender,
             VersionMessage.Receiver attachments,
             MemberlistMetrics metrics,
@@ -107,8 +107,8 @@ final class SerfDelegate implements NodeDelegate {
         this.broadcasts = broadcasts;
         this.direct = direct;
         this.batches = batches;
-        this.ownNews = ownNews;
-        this.mergers = mergers;
+        this.directAnnouncer = directAnnouncer;
+        this.mergeDetector = mergeDetector;
         this.sender = sender;
         this.attachments = attachments;
         this.metrics = metrics;
@@ -153,8 +153,8 @@ final class SerfDelegate implements NodeDelegate {
         } else if (message instanceof Batch batch) {
             batches.receive(batch);
         } else if (message instanceof BatchReceipt receipt) {
-            if (receipt.number() == OwnNews.LEAVE) {
-                ownNews.confirmed(receipt.from());
+            if (receipt.number() == DirectAnnouncer.LEAVE) {
+                directAnnouncer.confirmed(receipt.from());
             } else {
                 direct.confirmed(receipt);
             }
@@ -190,7 +190,7 @@ final class SerfDelegate implements NodeDelegate {
                         userEvents.clock().time(),
                         userEvents.remembered(),
                         queries.clock().time(),
-                        mergers.origin())
+                        mergeDetector.origin())
                 .encode();
     }
 
@@ -205,7 +205,7 @@ final class SerfDelegate implements NodeDelegate {
         // A node that is restarted before the others notice may get their state without a join.
         boolean skipsPast = !replays && (join ? joining : !hasJoined);
         hasJoined = true;
-        mergers.compare(state.origin());
+        mergeDetector.compare(state.origin());
         List<WireException> refused = new ArrayList<>();
         merge(refused, () -> witness(clock, state.memberTime(), first));
         merge(refused, () -> {

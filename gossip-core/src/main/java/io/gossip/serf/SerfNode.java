@@ -25,27 +25,27 @@ import io.gossip.serf.internal.event.OutgoingEvents;
 import io.gossip.serf.internal.event.UserEvents;
 import io.gossip.serf.internal.listener.Subscriptions;
 import io.gossip.serf.internal.member.Announcer;
-import io.gossip.serf.internal.member.Audience;
 import io.gossip.serf.internal.member.Coordinates;
 import io.gossip.serf.internal.member.CutOffCheck;
+import io.gossip.serf.internal.member.DirectAnnouncer;
+import io.gossip.serf.internal.member.DirectRecipients;
 import io.gossip.serf.internal.member.Intents;
 import io.gossip.serf.internal.member.LeaveCheck;
 import io.gossip.serf.internal.member.MemberLifecycle;
 import io.gossip.serf.internal.member.MemberRow;
 import io.gossip.serf.internal.member.Members;
-import io.gossip.serf.internal.member.OwnNews;
-import io.gossip.serf.internal.member.Recorder;
+import io.gossip.serf.internal.member.SnapshotWriter;
 import io.gossip.serf.internal.message.Broadcasts;
 import io.gossip.serf.internal.message.LamportClock;
 import io.gossip.serf.internal.message.QueryMessage;
 import io.gossip.serf.internal.query.CallQueries;
 import io.gossip.serf.internal.query.KeyQueries;
-import io.gossip.serf.internal.query.Mergers;
+import io.gossip.serf.internal.query.MergeDetector;
 import io.gossip.serf.internal.query.NameVote;
 import io.gossip.serf.internal.query.OutgoingQueries;
 import io.gossip.serf.internal.query.PendingQueries;
 import io.gossip.serf.internal.query.Queries;
-import io.gossip.serf.internal.query.Views;
+import io.gossip.serf.internal.query.ViewComparison;
 import io.gossip.snapshot.Snapshot;
 import io.gossip.snapshot.SnapshotFile;
 import io.gossip.wire.Bytes;
@@ -84,14 +84,14 @@ public final class SerfNode {
     private final PendingQueries pendingQueries;
     private final OutgoingQueries outgoingQueries;
     private final KeyQueries keyQueries;
-    private final Mergers mergers;
-    private final Views views;
+    private final MergeDetector mergeDetector;
+    private final ViewComparison views;
     private final CallQueries callQueries;
     private final NameVote nameVote;
     private final Broadcasts broadcasts;
     private final MemberLifecycle lifecycle;
     private final Announcer announcer;
-    private final OwnNews ownNews;
+    private final DirectAnnouncer directAnnouncer;
     private final SerfDelegate delegate;
     private final MemberlistNode memberlist;
     private final CompositeDelegate delegates;
@@ -99,7 +99,7 @@ public final class SerfNode {
     private final AttachmentTracker attachments;
     private final LeaveCheck leaveCheck;
     private final CutOffCheck cutOffCheck;
-    private final Recorder recorder;
+    private final SnapshotWriter recorder;
     private final Coordinates coordinates;
     private final Subscriptions.Run listeners;
     private final Map<String, Timer> timers = new HashMap<>();
@@ -146,7 +146,7 @@ public final class SerfNode {
         MemberlistLayer layer = memberlist.layer();
         this.metrics = layer.metrics();
         this.broadcasts = new Broadcasts(config, layer);
-        this.recorder = new Recorder(file, outbox);
+        this.recorder = new SnapshotWriter(file, outbox);
         this.attachments = new AttachmentTracker(name, environment, layer, outbox::changed, attached);
 
         this.cutOffCheck = new CutOffCheck(config, loop, members, outbox);
@@ -157,24 +157,24 @@ public final class SerfNode {
                 config.memberlist().admission().maxMembers());
         this.lifecycle = new MemberLifecycle(
                 loop, config, clock, intents, members, outbox, listeners.members, cutOffCheck, callbacks);
-        Audience audience = new Audience(config, members);
-        this.ownNews = new OwnNews(config, loop, members, audience, layer);
-        this.announcer = new Announcer(loop, config, clock, members, lifecycle, broadcasts, ownNews);
+        DirectRecipients recipients = new DirectRecipients(config, members);
+        this.directAnnouncer = new DirectAnnouncer(config, loop, members, recipients, layer);
+        this.announcer = new Announcer(loop, config, clock, members, lifecycle, broadcasts, directAnnouncer);
 
         this.userEvents = new UserEvents(config.eventBuffer(), limiter, listeners.events::admits, this::received);
         this.eventSender = new EventSender(
-                config, loop, members, audience, layer, limiter, firstBatch, random, this::sendMoreEvents);
+                config, loop, members, recipients, layer, limiter, firstBatch, random, this::sendMoreEvents);
         this.outgoingEvents = new OutgoingEvents(
                 loop,
                 userEvents,
                 this::eventsMustWait,
                 layer,
-                audience,
+                recipients,
                 eventSender,
                 broadcasts,
                 config.maxQueueDepth());
         this.batches = new IncomingBatches(
-                loop, userEvents, listeners.events::areBusy, members, audience, layer.direct(), broadcasts);
+                loop, userEvents, listeners.events::areBusy, members, recipients, layer.direct(), broadcasts);
 
         this.queries = new Queries(
                 name,
@@ -193,9 +193,10 @@ public final class SerfNode {
                 config.keys(), config.memberlist().framing()::isProtected, loop, outgoingQueries::answer);
         this.nameVote = new NameVote(name, loop, members, this::ask, outgoingQueries::answer, this::useName);
         boolean measures = reports != MemberlistMetrics.NONE;
-        this.views = new Views(config, loop, members, random, outgoingQueries, memberlist::healthScore, measures);
+        this.views =
+                new ViewComparison(config, loop, members, random, outgoingQueries, memberlist::healthScore, measures);
         this.callQueries = new CallQueries(members, outgoingQueries, layer, limiter);
-        this.mergers = new Mergers(loop, members, query -> ask(query, result -> {}), layer);
+        this.mergeDetector = new MergeDetector(loop, members, query -> ask(query, result -> {}), layer);
         this.leaveCheck = new LeaveCheck(loop, clock, members, outgoingQueries::send);
 
         boolean hasMissedEvents = last != null && !last.members().isEmpty();
@@ -210,8 +211,8 @@ public final class SerfNode {
                 broadcasts,
                 eventSender,
                 batches,
-                ownNews,
-                mergers,
+                directAnnouncer,
+                mergeDetector,
                 outgoingQueries::send,
                 attachments::receive,
                 metrics,
@@ -373,7 +374,7 @@ public final class SerfNode {
     }
 
     /** Compares what the members know. */
-    Views views() {
+    ViewComparison views() {
         return views;
     }
 
@@ -475,7 +476,7 @@ public final class SerfNode {
             memberlist.updateMeta(config.broadcastTimeout(), done);
             views.announced(metrics);
             if (direct) {
-                ownNews.announce();
+                directAnnouncer.announce();
             }
         } catch (ConfigurationException e) {
             tags = before;
@@ -561,7 +562,7 @@ public final class SerfNode {
                 long answerNanos = alone ? 0 : config.leavePropagateDelay().toNanos();
                 loop.schedule(answerNanos, this::hasLeft);
             });
-            ownNews.left();
+            directAnnouncer.left();
         });
     }
 
@@ -584,7 +585,7 @@ public final class SerfNode {
         pendingQueries.close();
         queries.close();
         eventSender.close();
-        ownNews.close();
+        directAnnouncer.close();
         batches.close();
         runAll(awaitLeft);
         memberlist.shutdown(() -> {
@@ -604,7 +605,7 @@ public final class SerfNode {
     }
 
     private void receivedInternal(QueryMessage query) {
-        mergers.receive(query);
+        mergeDetector.receive(query);
         keyQueries.receive(query);
         nameVote.receive(query);
         views.receive(query);
@@ -630,7 +631,7 @@ public final class SerfNode {
     private void hasLeft() {
         if (state == SerfState.LEAVING) {
             state = SerfState.LEFT;
-            ownNews.close();
+            directAnnouncer.close();
             log.info("Left the cluster");
             runAll(awaitLeft);
         }
@@ -639,7 +640,7 @@ public final class SerfNode {
     private void announceJoin() {
         if (state == SerfState.ALIVE && nameVote.lost() == null) {
             announcer.announceJoin();
-            ownNews.announce();
+            directAnnouncer.announce();
         }
     }
 
@@ -697,7 +698,7 @@ public final class SerfNode {
 
         @Override
         public void joined(MemberRow row) {
-            ownNews.joined(row);
+            directAnnouncer.joined(row);
         }
 
         @Override

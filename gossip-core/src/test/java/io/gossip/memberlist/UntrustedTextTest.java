@@ -58,7 +58,7 @@ class UntrustedTextTest {
         rig.intake.alive(alive(FORGED, 1));
         rig.intake.alive(alive(FORGED, 2, Say.address("10.9.9.9", 1)));
         rig.intake.suspect(suspect(FORGED, 1, FORGED));
-        assertThat(log.messagesOf("Claims")).singleElement().asString().contains(SHOWN);
+        assertThat(log.messagesOf("NameClaims")).singleElement().asString().contains(SHOWN);
         assertThat(log.messagesOf("Membership")).singleElement().asString().contains(SHOWN);
         rig.intake.alive(alive(FORGED, 2));
         rig.failureDetector.start(0);

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.serf.internal.listener.Suspicions;
 import io.gossip.serf.internal.member.LifecycleRig;
-import io.gossip.serf.internal.member.Recorder;
+import io.gossip.serf.internal.member.SnapshotWriter;
 import io.gossip.snapshot.SnapshotFile;
 import io.gossip.testing.Allocation;
 import java.nio.file.Path;
@@ -39,7 +39,7 @@ class CostOfChangeTest {
     private static long costOfRecording(int size, Path folder) {
         try (SnapshotFile file = SnapshotFile.open(folder.resolve("snapshot" + size), () -> 0)) {
             LifecycleRig rig = new LifecycleRig();
-            Recorder recorder = new Recorder(file, rig.outbox);
+            SnapshotWriter recorder = new SnapshotWriter(file, rig.outbox);
             for (int i = 0; i < size; i++) {
                 rig.join("n" + i);
             }

@@ -13,9 +13,9 @@ import io.gossip.runtime.LogLimiter;
 import io.gossip.serf.internal.event.EventSender;
 import io.gossip.serf.internal.event.IncomingBatches;
 import io.gossip.serf.internal.event.UserEvents;
-import io.gossip.serf.internal.member.Audience;
+import io.gossip.serf.internal.member.DirectAnnouncer;
+import io.gossip.serf.internal.member.DirectRecipients;
 import io.gossip.serf.internal.member.LifecycleRig;
-import io.gossip.serf.internal.member.OwnNews;
 import io.gossip.serf.internal.message.Batch;
 import io.gossip.serf.internal.message.Broadcasts;
 import io.gossip.serf.internal.message.JoinIntent;
@@ -23,7 +23,7 @@ import io.gossip.serf.internal.message.LeaveIntent;
 import io.gossip.serf.internal.message.PushPullState;
 import io.gossip.serf.internal.message.QueryMessage;
 import io.gossip.serf.internal.message.UserEventMessage;
-import io.gossip.serf.internal.query.Mergers;
+import io.gossip.serf.internal.query.MergeDetector;
 import io.gossip.serf.internal.query.PendingQueries;
 import io.gossip.serf.internal.query.Queries;
 import io.gossip.virtual.VirtualNetwork;
@@ -59,10 +59,10 @@ class SerfDelegateTest {
             query -> {});
     private final MemberlistLayer memberlist = memberlist();
     private final Broadcasts broadcasts = new Broadcasts(rig.config, memberlist);
-    private final Audience audience = new Audience(rig.config, rig.members);
+    private final DirectRecipients recipients = new DirectRecipients(rig.config, rig.members);
     private final EventSender direct = new EventSender(
-            rig.config, rig.loop, rig.members, audience, memberlist, limiter, 1, new SplittableRandom(1), () -> {});
-    private final Mergers mergers = new Mergers(rig.loop, rig.members, query -> {}, memberlist);
+            rig.config, rig.loop, rig.members, recipients, memberlist, limiter, 1, new SplittableRandom(1), () -> {});
+    private final MergeDetector mergeDetector = new MergeDetector(rig.loop, rig.members, query -> {}, memberlist);
     private final SerfDelegate delegate = new SerfDelegate(
             () -> Tags.encode(Map.of("a", "b")),
             rig.clock,
@@ -74,9 +74,9 @@ class SerfDelegateTest {
             broadcasts,
             direct,
             new IncomingBatches(
-                    rig.loop, userEvents, () -> false, rig.members, audience, memberlist.direct(), broadcasts),
-            new OwnNews(rig.config, rig.loop, rig.members, audience, memberlist),
-            mergers,
+                    rig.loop, userEvents, () -> false, rig.members, recipients, memberlist.direct(), broadcasts),
+            new DirectAnnouncer(rig.config, rig.loop, rig.members, recipients, memberlist),
+            mergeDetector,
             (to, message) -> sent.add(to + " " + hex(message)),
             message -> {},
             MemberlistMetrics.NONE,
@@ -192,7 +192,7 @@ class SerfDelegateTest {
                         4,
                         List.of(new PushPullState.Events(3, List.of(new PushPullState.Event("deploy", ascii("v1"))))),
                         9,
-                        mergers.origin()));
+                        mergeDetector.origin()));
     }
 
     @Test

@@ -1,6 +1,6 @@
 package io.gossip.memberlist;
 
-import io.gossip.memberlist.internal.delegate.Application;
+import io.gossip.memberlist.internal.delegate.DelegateInvoker;
 import io.gossip.memberlist.internal.link.PacketSender;
 import io.gossip.memberlist.internal.link.PendingAcks;
 import io.gossip.memberlist.internal.probe.Probe;
@@ -466,7 +466,7 @@ public final class MutantAdvice {
     /** S33: answers no ping before the application has answered. */
     public static final class WaitingForTheApplication {
         @Advice.OnMethodEnter(skipOn = Advice.OnNonDefaultValue.class)
-        static boolean enter(@Advice.FieldValue("application") Application application) {
+        static boolean enter(@Advice.FieldValue("application") DelegateInvoker application) {
             return application.unansweredQuestions() > 0;
         }
     }

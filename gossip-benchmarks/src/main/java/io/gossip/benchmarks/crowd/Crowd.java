@@ -1,7 +1,7 @@
 package io.gossip.benchmarks.crowd;
 
 import io.gossip.serf.Tags;
-import io.gossip.serf.internal.member.OwnNews;
+import io.gossip.serf.internal.member.DirectAnnouncer;
 import io.gossip.serf.internal.message.Batch;
 import io.gossip.serf.internal.message.BatchReceipt;
 import io.gossip.serf.internal.message.JoinIntent;
@@ -327,7 +327,7 @@ final class Crowd implements AutoCloseable {
 
     private String handle(StandIn member, SerfMessage message) {
         if (message instanceof Batch batch) {
-            heard(batch.number() == OwnNews.LEAVE ? "leave" : "event").putIfAbsent(member, System.nanoTime());
+            heard(batch.number() == DirectAnnouncer.LEAVE ? "leave" : "event").putIfAbsent(member, System.nanoTime());
             send(member, new User(new BatchReceipt(member.name, batch.number(), 0).encode()));
         } else if (message instanceof QueryMessage query) {
             if (heard("query" + query.time()).putIfAbsent(member, System.nanoTime()) == null) {

@@ -12,9 +12,9 @@ import io.gossip.memberlist.Node;
 import io.gossip.memberlist.SeedAddress;
 import io.gossip.memberlist.internal.content.ContentServer;
 import io.gossip.memberlist.internal.content.Pages;
-import io.gossip.memberlist.internal.delegate.Application;
 import io.gossip.memberlist.internal.delegate.DelegateCalls;
-import io.gossip.memberlist.internal.join.Absence;
+import io.gossip.memberlist.internal.delegate.DelegateInvoker;
+import io.gossip.memberlist.internal.join.AbsenceDetector;
 import io.gossip.memberlist.internal.join.AntiEntropy;
 import io.gossip.memberlist.internal.join.Joiner;
 import io.gossip.memberlist.internal.join.Reachability;
@@ -42,20 +42,20 @@ import io.gossip.memberlist.internal.report.Warnings;
 import io.gossip.memberlist.internal.spread.DirectSender;
 import io.gossip.memberlist.internal.spread.Gossiper;
 import io.gossip.memberlist.internal.swim.Admission;
-import io.gossip.memberlist.internal.swim.Claims;
-import io.gossip.memberlist.internal.swim.Corrections;
-import io.gossip.memberlist.internal.swim.Hearsay;
-import io.gossip.memberlist.internal.swim.Helpers;
+import io.gossip.memberlist.internal.swim.DeathConfirmation;
+import io.gossip.memberlist.internal.swim.HelperSelection;
 import io.gossip.memberlist.internal.swim.Intake;
+import io.gossip.memberlist.internal.swim.LivenessCheck;
 import io.gossip.memberlist.internal.swim.LocalHealth;
 import io.gossip.memberlist.internal.swim.Membership;
+import io.gossip.memberlist.internal.swim.NameClaims;
 import io.gossip.memberlist.internal.swim.OwnMeta;
 import io.gossip.memberlist.internal.swim.OwnState;
-import io.gossip.memberlist.internal.swim.RollCall;
-import io.gossip.memberlist.internal.swim.SecondOpinion;
+import io.gossip.memberlist.internal.swim.RefutationRepeater;
+import io.gossip.memberlist.internal.swim.StateReconciler;
 import io.gossip.memberlist.internal.table.MemberEntry;
 import io.gossip.memberlist.internal.table.MemberTable;
-import io.gossip.memberlist.internal.table.Plausibility;
+import io.gossip.memberlist.internal.table.MessageValidator;
 import io.gossip.memberlist.internal.table.PortMask;
 import io.gossip.memberlist.internal.watch.Watches;
 import io.gossip.runtime.ConfigurationException;
@@ -88,7 +88,7 @@ public final class NodeParts implements Transport.Handler, MemberlistLayer {
     public final BadInput badInput;
     public final MemberlistMetrics metrics;
     private final GuardedMetrics guardedMetrics;
-    public final Application application;
+    public final DelegateInvoker application;
     public final OwnMeta ownMeta;
     public final Proofs proofs;
     public final CertificateChains chains;
@@ -99,9 +99,9 @@ public final class NodeParts implements Transport.Handler, MemberlistLayer {
     public final PacketSender sender;
     public final Gossiper gossiper;
     public final DirectSender direct;
-    public final RollCall rollCall;
-    public final Hearsay hearsay;
-    public final Absence absence;
+    public final LivenessCheck livenessCheck;
+    public final StateReconciler reconciler;
+    public final AbsenceDetector absence;
     public final Membership membership;
     public final OwnState own;
     public final Intake intake;
@@ -147,48 +147,47 @@ public final class NodeParts implements Transport.Handler, MemberlistLayer {
         this.warnings = new Warnings(loop);
         this.badInput = new BadInput(warnings, new LogLimiter(loop), metrics);
         this.application =
-                new Application(upper::delegates, watcher, this::changed, calls, config, loop, badInput, metrics);
+                new DelegateInvoker(upper::delegates, watcher, this::changed, calls, config, loop, badInput, metrics);
         this.table = new MemberTable(config.name(), environment.random(), metrics);
         this.health = new LocalHealth(config.probing().awarenessMaxMultiplier(), metrics);
         this.sender = new PacketSender(config.gossip().packetSize(), packets, codec, transport, queues, metrics);
         this.gossiper = new Gossiper(config, loop, table, queues, sender, metrics);
         BroadcastQueue news = addBroadcastQueue();
         boolean certified = transport.hasCertificate();
-        Plausibility plausibility = new Plausibility(config.admission(), table, badInput);
+        MessageValidator validator = new MessageValidator(config.admission(), table, badInput);
         this.chains = new CertificateChains(config, loop, table, this::streamClient);
         this.pages = new Pages(config, loop, table, this::streamClient, badInput, upper::keepsPages);
-        this.proofs =
-                new Proofs(config, environment.identities(), codec, table, chains, sender, plausibility, warnings);
+        this.proofs = new Proofs(config, environment.identities(), codec, table, chains, sender, validator, warnings);
         this.ownMeta = new OwnMeta(config, address, application, sender, proofs);
         this.pendingAcks = new PendingAcks(environment.nonces());
         this.direct = new DirectSender(config, loop, table, sender, this::streamClient, proofs, this::keyIsNew);
         LogLimiter seldom = Probe.newLimiter(loop);
         TcpFallback tcp = new TcpFallback(config.probing(), seldom);
-        Helpers helpers = new Helpers(config, loop, table);
-        this.rollCall = new RollCall(
+        HelperSelection helpers = new HelperSelection(config, loop, table);
+        this.livenessCheck = new LivenessCheck(
                 config, loop, table, helpers, pendingAcks, sender, this::streamClient, tcp, this::keyIsNew);
-        this.hearsay = new Hearsay(config, loop, table, rollCall);
-        this.absence = new Absence(config, loop, table, rollCall, news, this::exchange);
+        this.reconciler = new StateReconciler(config, loop, table, livenessCheck);
+        this.absence = new AbsenceDetector(config, loop, table, livenessCheck, news, this::exchange);
         Admission admission = new Admission(application, table, config.name());
-        Claims claims = new Claims(config, loop, table, sender, rollCall, application, warnings);
-        SecondOpinion secondOpinion = new SecondOpinion(config, table, health, pendingAcks, sender);
+        NameClaims claims = new NameClaims(config, loop, table, sender, livenessCheck, application, warnings);
+        DeathConfirmation deathConfirmation = new DeathConfirmation(config, table, health, pendingAcks, sender);
         this.membership = new Membership(
                 config,
                 loop,
                 table,
                 news,
                 application,
-                plausibility,
+                validator,
                 admission,
                 claims,
-                secondOpinion,
+                deathConfirmation,
                 proofs,
                 metrics);
         this.own = new OwnState(
                 config,
                 table,
                 membership,
-                plausibility,
+                validator,
                 claims,
                 proofs,
                 health,
@@ -199,7 +198,7 @@ public final class NodeParts implements Transport.Handler, MemberlistLayer {
                 metrics,
                 announcedVersions(config.versions(), transport));
         this.intake = new Intake(
-                config, table, membership, own, ports, proofs, admission, hearsay, claims, absence::isOutOfDate);
+                config, table, membership, own, ports, proofs, admission, reconciler, claims, absence::isOutOfDate);
         this.packetKeys = certified
                 ? new PacketKeys(
                         config.framing().keyring(),
@@ -237,7 +236,7 @@ public final class NodeParts implements Transport.Handler, MemberlistLayer {
                 intake,
                 own,
                 proofs,
-                hearsay,
+                reconciler,
                 absence,
                 application,
                 streamClient,
@@ -283,7 +282,7 @@ public final class NodeParts implements Transport.Handler, MemberlistLayer {
                 certified ? new MissingKeys(loop, table, streamClient, config) : null,
                 packetKeys,
                 sender,
-                new Corrections(config, loop, table, sender, proofs),
+                new RefutationRepeater(config, loop, table, sender, proofs),
                 application,
                 badInput,
                 metrics);

@@ -78,7 +78,7 @@ public final class ChaosGenerator {
                     draw -> new Corruption(
                             draw.share(0.01, 0.3), draw.oneOf(Corruption.Damage.values()), draw.links())),
             new Kind(1, draw -> new MtuBlackHole(100 + draw.below(1300), draw.links())),
-            new Kind(3, Draw::partition),
+            new Kind(3, RandomParameters::partition),
             new Kind(1, draw -> draw.partition().refusingStreams()),
             new Kind(2, draw -> new Flip(draw.time(500, 20_000), draw.time(500, 20_000), draw.partition())),
             new Kind(1, draw -> new Ring(1 + draw.below(3))),
@@ -89,7 +89,7 @@ public final class ChaosGenerator {
             new Kind(2, draw -> new Starve(draw.some(), draw.time(100, 500), draw.time(500, 2_500))),
             new Kind(2, draw -> new Slow(draw.some(), Duration.ofNanos(20_000L * (1 + draw.below(500))))),
             new Kind(1, draw -> new Drift(draw.some(), draw.below(401) - 200)),
-            new Kind(4, Draw::delegateTrouble),
+            new Kind(4, RandomParameters::delegateTrouble),
             new Kind(1, draw -> new ReceiveBuffer(draw.some(), 1 + draw.below(250))),
             new Kind(3, draw -> new Crash(draw.some(), draw.comeback())),
             new Kind(1, draw -> new Crash(draw.some(), true, draw.comeback())),
@@ -114,13 +114,13 @@ public final class ChaosGenerator {
             new Kind(1, draw -> new Discovery(draw.oneOf(Discovery.Answer.values()))),
             new Kind(1, draw -> new Exhaustion(draw.oneOf(Exhaustion.What.values()), draw.some())),
             new Kind(1, draw -> new Broadcasts(draw.one(), 200 + draw.below(200), draw.below(3))),
-            new Kind(1, Draw::tooManyBroadcasts),
+            new Kind(1, RandomParameters::tooManyBroadcasts),
             new Kind(1, draw -> new Broadcasts(draw.some(), 1 + draw.below(5), 65_535)),
             new Kind(2, draw -> new Send(draw.oneOf(Send.What.values()), draw.some(), 1 + draw.below(50))),
             new Kind(1, draw -> new Crowd(draw.some(), draw.oneOf(Compound.MAX_PARTS, 1 + draw.below(255)))),
             new Kind(2, draw -> new Meta(draw.some(), draw.oneOf(MemberlistNode.META_LIMIT, draw.below(513)))));
 
-    private record Kind(int weight, Function<Draw, Fault> make) {}
+    private record Kind(int weight, Function<RandomParameters, Fault> make) {}
 
     /**
      * {@return a random script of one to ten faults, sorted by their beginning}
@@ -130,7 +130,7 @@ public final class ChaosGenerator {
      * @param length until when all faults have ended; a second or more
      */
     public FaultScript script(RandomGenerator random, int nodes, Duration length) {
-        Draw draw = new Draw(random, nodes);
+        RandomParameters draw = new RandomParameters(random, nodes);
         List<TimedFault> faults = new ArrayList<>();
         int killed = 0;
         for (int i = random.nextInt(MOST_FAULTS); i >= 0; i--) {
@@ -144,18 +144,18 @@ public final class ChaosGenerator {
         return new FaultScript(faults);
     }
 
-    private TimedFault timed(Draw draw, Duration length) {
+    private TimedFault timed(RandomParameters draw, Duration length) {
         int millis = (int) Math.min(Integer.MAX_VALUE, length.toMillis());
         int at = draw.below(millis * 4 / 5);
         Duration lasts = draw.time(Math.min(10, millis - at), millis - at);
         return new TimedFault(Duration.ofMillis(at), lasts, fault(draw));
     }
 
-    Fault fault(Draw draw) {
+    Fault fault(RandomParameters draw) {
         return kind(draw).make.apply(draw);
     }
 
-    private Kind kind(Draw draw) {
+    private Kind kind(RandomParameters draw) {
         int ticket = draw.below(kinds.stream().mapToInt(Kind::weight).sum());
         for (Kind kind : kinds) {
             ticket -= kind.weight;

@@ -153,7 +153,7 @@ public record ChaosRun(long seed, int nodes, FaultScript script, ChaosSettings s
                 simulation.advance(script.length());
                 trouble.close();
                 agent.close();
-                new Calm(simulation, checker, settings.of("any").build()).run(settings.drills());
+                new RecoveryPhase(simulation, checker, settings.of("any").build()).run(settings.drills());
             }
         } catch (ViolatedError violated) {
             // The checker has recorded it.

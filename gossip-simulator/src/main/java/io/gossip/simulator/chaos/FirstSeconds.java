@@ -25,33 +25,33 @@ final class FirstSeconds {
 
     private FirstSeconds() {}
 
-    static void restartLoneSeed(Calm calm) {
-        boolean hasSerf = calm.simulation.hasSerf();
+    static void restartLoneSeed(RecoveryPhase recovery) {
+        boolean hasSerf = recovery.simulation.hasSerf();
         if (hasSerf) {
-            Life recipient = calm.one();
-            long time = Agent.announce(calm.oneBut(recipient), recipient, calm.running());
-            calm.await(new News(
+            Life recipient = recovery.one();
+            long time = Agent.announce(recovery.oneBut(recipient), recipient, recovery.running());
+            recovery.await(new News(
                     Liveness.L10, life -> life.serf().orElseThrow().remembersEvent(time), 1, Budget::agreement));
         }
         // News that is still gossiped would introduce members and events to the new process.
-        if (!calm.awaitAgreement(Liveness.L3, Budget::agreement) || !calm.await(new Silence())) {
+        if (!recovery.awaitAgreement(Liveness.L3, Budget::agreement) || !recovery.await(new Silence())) {
             return;
         }
-        Life victim = calm.crashOne();
-        calm.advance(victim.config()
+        Life victim = recovery.crashOne();
+        recovery.advance(victim.config()
                 .probing()
                 .interval()
-                .multipliedBy(calm.random.nextInt(200))
+                .multipliedBy(recovery.random.nextInt(200))
                 .dividedBy(100));
         Life seed = victim.host().start(victim.name(), List.of(victim.host()), settings -> settings);
         BooleanSupplier knowsAll =
-                () -> calm.running().stream().allMatch(life -> seed.node().node(life.name()) != null);
-        if (awaitProbe(calm, seed)) {
-            calm.awaitOf(seed, L17, AT_ONCE, "it knows all members", knowsAll);
+                () -> recovery.running().stream().allMatch(life -> seed.node().node(life.name()) != null);
+        if (awaitProbe(recovery, seed)) {
+            recovery.awaitOf(seed, L17, AT_ONCE, "it knows all members", knowsAll);
         }
-        calm.awaitLastingAgreement(Liveness.L8, Budget::merge);
+        recovery.awaitLastingAgreement(Liveness.L8, Budget::merge);
         // With a snapshot it asks for the events that it has missed.
-        calm.require(
+        recovery.require(
                 seed.hasSnapshot() || seed.userEvents().isEmpty(),
                 Safety.S24,
                 "that a restarted node gets no earlier events",
@@ -59,29 +59,31 @@ final class FirstSeconds {
     }
 
     /** Whether a member probes the process; none does if it has been declared dead first. */
-    private static boolean awaitProbe(Calm calm, Life life) {
+    private static boolean awaitProbe(RecoveryPhase recovery, Life life) {
         boolean[] probed = new boolean[1];
-        Subscription watch = calm.simulation.listen(new SimulationListener() {
+        Subscription watch = recovery.simulation.listen(new SimulationListener() {
             @Override
             public void packetReceived(Packet packet) {
-                probed[0] |= packet.to().equals(life.transport().localAddress()) && calm.isPing(packet);
+                probed[0] |= packet.to().equals(life.transport().localAddress()) && recovery.isPing(packet);
             }
         });
-        calm.simulation.advanceUntil(() -> probed[0], life.config().streams().pushPullInterval());
+        recovery.simulation.advanceUntil(
+                () -> probed[0], life.config().streams().pushPullInterval());
         watch.close();
         return probed[0];
     }
 
-    static void sendEventAtTheStart(Calm calm) {
-        Bytes payload = Bytes.of(
-                ByteBuffer.allocate(Long.BYTES).putLong(calm.random.nextLong()).array());
-        calm.startNewHost().sendEvent(payload);
-        calm.await(new News(
+    static void sendEventAtTheStart(RecoveryPhase recovery) {
+        Bytes payload = Bytes.of(ByteBuffer.allocate(Long.BYTES)
+                .putLong(recovery.random.nextLong())
+                .array());
+        recovery.startNewHost().sendEvent(payload);
+        recovery.await(new News(
                 L18,
                 life -> life.userEvents().stream()
                         .anyMatch(event -> event.payload().equals(payload)),
                 1,
                 Budget::agreement));
-        calm.awaitAgreement(Liveness.L4, Budget::agreement);
+        recovery.awaitAgreement(Liveness.L4, Budget::agreement);
     }
 }

@@ -49,13 +49,13 @@ enum Plot {
      * @param most to how many nodes the cluster may grow
      * @param at when the story begins
      */
-    List<TimedFault> faults(Draw draw, int most, Duration at) {
+    List<TimedFault> faults(RandomParameters draw, int most, Duration at) {
         return FaultScript.parse(text(draw, Math.max(1, Math.min(MOST_GUESTS, most - draw.nodes())))).faults().stream()
                 .map(timed -> new TimedFault(at.plus(timed.at()), timed.lasts(), timed.fault()))
                 .toList();
     }
 
-    private String text(Draw draw, int room) {
+    private String text(RandomParameters draw, int room) {
         String last = "n" + draw.nodes();
         Duration outage = draw.time(20_000, 120_000);
         Duration minutes = draw.time(240_000, (int) LONGEST.toMillis());
@@ -106,7 +106,7 @@ enum Plot {
     }
 
     /** Grows to the limit, and shrinks again at the same pace. */
-    private static String scale(Draw draw, int room, String how) {
+    private static String scale(RandomParameters draw, int room, String how) {
         Duration pause = draw.time(100, 500);
         Duration growth = pause.multipliedBy(room);
         Duration stay = growth.plus(draw.time(10_000, 20_000));
@@ -114,13 +114,13 @@ enum Plot {
     }
 
     /** A cluster of two has no host to spare. */
-    private static String withVictim(Draw draw, Duration lasts, Object... fault) {
+    private static String withVictim(RandomParameters draw, Duration lasts, Object... fault) {
         String theme = words(words(fault), "for", lasts);
         Duration at = Duration.ofMillis((long) (lasts.toMillis() * draw.random().nextDouble(0.5, 0.8)));
         return draw.nodes() == 2 ? theme : words(theme, "; kill n2 silent at", at, "for 0s");
     }
 
-    private static String hostsAfter(int host, Draw draw) {
+    private static String hostsAfter(int host, RandomParameters draw) {
         return IntStream.rangeClosed(host + 1, draw.nodes())
                 .mapToObj(number -> "n" + number)
                 .collect(Collectors.joining(","));

@@ -25,18 +25,19 @@ final class RollOuts {
 
     private RollOuts() {}
 
-    static boolean fit(Calm calm) {
-        return calm.running().size() <= MOST_NODES;
+    static boolean fit(RecoveryPhase recovery) {
+        return recovery.running().size() <= MOST_NODES;
     }
 
-    static boolean haveKeys(Calm calm, int count) {
-        return calm.running().stream().allMatch(life -> keys(life).size() == count);
+    static boolean haveKeys(RecoveryPhase recovery, int count) {
+        return recovery.running().stream().allMatch(life -> keys(life).size() == count);
     }
 
-    static void requireOneKey(Calm calm) {
-        Set<List<Bytes>> keyrings = calm.running().stream().map(RollOuts::keys).collect(Collectors.toSet());
-        calm.require(
-                haveKeys(calm, 1) && keyrings.size() == 1,
+    static void requireOneKey(RecoveryPhase recovery) {
+        Set<List<Bytes>> keyrings =
+                recovery.running().stream().map(RollOuts::keys).collect(Collectors.toSet());
+        recovery.require(
+                haveKeys(recovery, 1) && keyrings.size() == 1,
                 L15,
                 "the same key on all nodes",
                 "there are " + keyrings.size() + " different keyrings");
@@ -47,19 +48,19 @@ final class RollOuts {
     }
 
     /** No node is declared dead, and nodes with the same label are members of one cluster, even if other settings differ. */
-    static void run(Calm calm, RollOut.What what, int rounds, Function<Budget, Duration> within) {
-        Duration turn = RollOut.turn(calm.simulation, calm.pauseForRestart());
-        int nodes = calm.running().size();
-        String label = label(calm.running().get(0));
-        Subscription watch = forbidFailures(calm);
-        Subscription rollOut = calm.begin(new RollOut(what, calm.pauseForRestart()));
-        calm.advance(turn.minus(Calm.TICK));
+    static void run(RecoveryPhase recovery, RollOut.What what, int rounds, Function<Budget, Duration> within) {
+        Duration turn = RollOut.turn(recovery.simulation, recovery.pauseForRestart());
+        int nodes = recovery.running().size();
+        String label = label(recovery.running().get(0));
+        Subscription watch = forbidFailures(recovery);
+        Subscription rollOut = recovery.begin(new RollOut(what, recovery.pauseForRestart()));
+        recovery.advance(turn.minus(RecoveryPhase.TICK));
         for (int i = 0; i < rounds; i++) {
-            round(calm, label, nodes, turn);
-            calm.advance(turn);
+            round(recovery, label, nodes, turn);
+            recovery.advance(turn);
         }
         rollOut.close();
-        calm.awaitAgreement(L15, within);
+        recovery.awaitAgreement(L15, within);
         watch.close();
     }
 
@@ -67,25 +68,25 @@ final class RollOuts {
      * Before each restart but the first, most nodes with a label know exactly each other: all but those that gossip has missed, which wait
      * for a push/pull. At least once, all do.
      */
-    private static void round(Calm calm, String label, int nodes, Duration turn) {
+    private static void round(RecoveryPhase recovery, String label, int nodes, Duration turn) {
         boolean complete = false;
         for (int i = 1; i < nodes; i++) {
-            List<Life> members = calm.running().stream()
+            List<Life> members = recovery.running().stream()
                     .filter(life -> label(life).equals(label))
                     .toList();
             Set<String> names = members.stream().map(Life::name).collect(Collectors.toSet());
             long wrong = members.stream()
                     .filter(life -> !names(life.node().members()).equals(names))
                     .count();
-            calm.require(
+            recovery.require(
                     2 * wrong <= members.size(),
                     L15,
                     "most nodes with label '" + label + "' to know exactly each other",
                     wrong + " of " + members.size() + " do not");
             complete |= wrong == 0 && members.size() > 1;
-            calm.advance(turn);
+            recovery.advance(turn);
         }
-        calm.require(
+        recovery.require(
                 complete,
                 L15,
                 "all nodes with label '" + label + "' to know exactly each other once",
@@ -97,18 +98,18 @@ final class RollOuts {
     }
 
     /** Until the subscription is closed, no node may be declared dead, and none may accept one with another label. */
-    static Subscription forbidFailures(Calm calm) {
-        return calm.simulation.listen(new SimulationListener() {
+    static Subscription forbidFailures(RecoveryPhase recovery) {
+        return recovery.simulation.listen(new SimulationListener() {
             @Override
             public void event(Life observer, Kind kind, Node node) {
                 if (kind == Kind.LEFT && node.state() == NodeState.DEAD) {
-                    calm.report(L15, observer.toString(), "that " + L15.meaning(), "it declares " + node + " dead");
+                    recovery.report(L15, observer.toString(), "that " + L15.meaning(), "it declares " + node + " dead");
                 }
                 Predicate<Life> isOther =
                         life -> life.name().equals(node.name()) && !label(life).equals(label(observer));
-                if (kind == Kind.JOINED && calm.running().stream().anyMatch(isOther)) {
+                if (kind == Kind.JOINED && recovery.running().stream().anyMatch(isOther)) {
                     String expected = "only members with its label '" + label(observer) + "'";
-                    calm.report(L15, observer.toString(), expected, "it accepts " + node);
+                    recovery.report(L15, observer.toString(), expected, "it accepts " + node);
                 }
             }
         });

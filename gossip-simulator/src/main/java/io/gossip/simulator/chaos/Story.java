@@ -48,7 +48,7 @@ final class Story {
         Plot.SCALE_VANISHING
     };
 
-    private final Draw draw;
+    private final RandomParameters draw;
     private final int most;
     private final int shortMillis;
     private final List<TimedFault> faults = new ArrayList<>();
@@ -61,7 +61,7 @@ final class Story {
      */
     Story(RandomGenerator random, int nodes, int most, Duration length) {
         this.most = most;
-        this.draw = new Draw(random, nodes);
+        this.draw = new RandomParameters(random, nodes);
         this.shortMillis = (int) length.toMillis();
     }
 

@@ -30,7 +30,7 @@ public final class Checker implements SimulationListener {
     private final Simulation simulation;
     private final History history = new History();
     private final Coverage coverage = new Coverage();
-    private final Map<Witness, List<Rules>> processRules = new HashMap<>();
+    private final Map<ObservedNode, List<Rules>> processRules = new HashMap<>();
     private final List<Violation> violations = new ArrayList<>();
     private long steps;
     private boolean unreadableInput;
@@ -93,7 +93,7 @@ public final class Checker implements SimulationListener {
      * @param packet a packet that a process has sent
      */
     public String describe(Packet packet) {
-        Witness sender = history.at(packet.from());
+        ObservedNode sender = history.at(packet.from());
         return sender == null
                 ? "from an unknown process"
                 : sender.open(packet).messages().stream()
@@ -121,11 +121,11 @@ public final class Checker implements SimulationListener {
         if (life.pod().isPresent()) {
             return; // there is no looking into its node; see CatalogRules
         }
-        Witness witness = history.begun(life);
+        ObservedNode witness = history.begun(life);
         processRules.put(
                 witness,
                 List.of(
-                        new Sightings(witness, this),
+                        new CoverageCounter(witness, this),
                         new StateRules(witness, this),
                         new MemberRules(witness, this),
                         new SuspicionRules(witness, this),
@@ -140,7 +140,7 @@ public final class Checker implements SimulationListener {
 
     @Override
     public void strangerBegun(Life stranger) {
-        Subject subject = history.subject(stranger.name());
+        NameHistory subject = history.subject(stranger.name());
         if (subject != null) {
             subject.impostor(Address.of(stranger.transport().localAddress()));
             count("impostor");
@@ -149,7 +149,7 @@ public final class Checker implements SimulationListener {
 
     @Override
     public void ended(Life life) {
-        Witness witness = history.witness(life);
+        ObservedNode witness = history.witness(life);
         if (witness != null) {
             history.ended(witness);
             processRules.remove(witness);
@@ -159,13 +159,13 @@ public final class Checker implements SimulationListener {
 
     @Override
     public void event(Life observer, Kind kind, Node node) {
-        Witness witness = history.witness(observer);
+        ObservedNode witness = history.witness(observer);
         if (witness == null) {
             return;
         }
         ReportedChange change =
                 new ReportedChange(witness, kind, witness.beliefs().get(node.name()), node);
-        Subject subject = history.subject(node.name());
+        NameHistory subject = history.subject(node.name());
         if (subject != null) {
             subject.learn(change);
         }
@@ -175,16 +175,16 @@ public final class Checker implements SimulationListener {
 
     @Override
     public void packetSent(Packet packet) {
-        Witness sender = history.at(packet.from());
+        ObservedNode sender = history.at(packet.from());
         if (sender != null) {
-            Mail mail = sender.open(packet);
+            ObservedPacket mail = sender.open(packet);
             rulesOf(sender).forEach(rules -> rules.sent(mail));
         }
     }
 
     @Override
     public void streamSent(Packet piece) {
-        Witness sender = history.at(piece.from());
+        ObservedNode sender = history.at(piece.from());
         if (sender != null) {
             rulesOf(sender).forEach(rules -> rules.streamSent(piece));
         }
@@ -192,7 +192,7 @@ public final class Checker implements SimulationListener {
 
     @Override
     public void packetReceived(Packet packet) {
-        Witness receiver = history.at(packet.to());
+        ObservedNode receiver = history.at(packet.to());
         if (receiver != null) {
             receiver.read(packet);
         }
@@ -200,7 +200,7 @@ public final class Checker implements SimulationListener {
 
     @Override
     public void stepped(Life life) {
-        Witness witness = history.witness(life);
+        ObservedNode witness = history.witness(life);
         steps++;
         if (witness == null) {
             return;
@@ -218,7 +218,7 @@ public final class Checker implements SimulationListener {
     }
 
     /** No event reports that a node was removed from the table. */
-    private void forget(Witness witness) {
+    private void forget(ObservedNode witness) {
         for (Iterator<Belief> each = witness.beliefs().values().iterator(); each.hasNext(); ) {
             Belief belief = each.next();
             if (witness.life().node().node(belief.node().name()) == null) {
@@ -233,7 +233,7 @@ public final class Checker implements SimulationListener {
         count("fault " + fault.getClass().getSimpleName());
     }
 
-    private List<Rules> rulesOf(Witness witness) {
+    private List<Rules> rulesOf(ObservedNode witness) {
         return processRules.getOrDefault(witness, List.of());
     }
 }

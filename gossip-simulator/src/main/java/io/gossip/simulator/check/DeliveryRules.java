@@ -45,7 +45,7 @@ final class DeliveryRules extends Rules {
 
     private long newest;
 
-    DeliveryRules(Witness witness, Checker checker) {
+    DeliveryRules(ObservedNode witness, Checker checker) {
         super(witness, checker);
         witness.life().serf().ifPresent(serf -> serf.subscribe(PERIODS, this::reported));
     }

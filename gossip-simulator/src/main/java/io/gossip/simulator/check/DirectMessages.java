@@ -29,14 +29,14 @@ final class DirectMessages {
     private static final long ROUNDING = 1_000_000;
     private static final int SMALL_CLUSTER = 16;
 
-    private final Witness witness;
-    private final Function<String, @Nullable Subject> subjects;
+    private final ObservedNode witness;
+    private final Function<String, @Nullable NameHistory> subjects;
     private final Consumer<String> coverage;
 
     /** The packets read in this step that were answered already, by a correction or an objection. */
-    private final Set<Mail> corrected = new HashSet<>();
+    private final Set<ObservedPacket> corrected = new HashSet<>();
 
-    private final Set<Mail> objectedTo = new HashSet<>();
+    private final Set<ObservedPacket> objectedTo = new HashSet<>();
 
     /** What the process has told nodes in this step because of a claim or a dispute. */
     private final Set<Told> settled = new HashSet<>();
@@ -50,7 +50,7 @@ final class DirectMessages {
     private final Map<Told, Integer> ownNews = new HashMap<>();
     private final Map<Told, Integer> shortcuts = new HashMap<>();
 
-    DirectMessages(Witness witness, Function<String, @Nullable Subject> subjects, Consumer<String> coverage) {
+    DirectMessages(ObservedNode witness, Function<String, @Nullable NameHistory> subjects, Consumer<String> coverage) {
         this.witness = witness;
         this.subjects = subjects;
         this.coverage = coverage;
@@ -71,7 +71,7 @@ final class DirectMessages {
                         told.news instanceof Suspect suspect && suspect.node().equals(name));
     }
 
-    boolean contains(Mail mail, Message message) {
+    boolean contains(ObservedPacket mail, Message message) {
         List<Message> messages = mail.messages();
         Message first = messages.get(0);
         if (messages.size() == 2 && first instanceof Ping ping) {
@@ -97,7 +97,7 @@ final class DirectMessages {
     }
 
     /** A node that has just answered to the name of a member, at another address, is told what it must refute. */
-    private boolean tellsClaimant(Mail mail, Suspect objection) {
+    private boolean tellsClaimant(ObservedPacket mail, Suspect objection) {
         Belief owner = witness.beliefs().get(objection.node());
         Inspection before = witness.last();
         return objection.from().equals(witness.name())
@@ -113,12 +113,12 @@ final class DirectMessages {
         return witness.life().node().inspect().probes().stream().noneMatch(open -> open.sequence() == ping.sequence());
     }
 
-    private boolean isFirstInStep(Mail mail, Message message) {
+    private boolean isFirstInStep(ObservedPacket mail, Message message) {
         return settled.add(new Told(mail.packet().to(), message));
     }
 
     /** A process announces itself to a node to which it has just given the name of another. */
-    private boolean greetsSuccessor(Mail mail, Alive own) {
+    private boolean greetsSuccessor(ObservedPacket mail, Alive own) {
         return own.node().equals(witness.name())
                 && witness.changes().stream()
                         .anyMatch(change -> change.isTakeOver()
@@ -135,8 +135,8 @@ final class DirectMessages {
      * differs. States travel over streams, whose content the checker does not see, so the true bound that it can check is once for each
      * step.
      */
-    private boolean isDisputed(Mail mail, Alive known) {
-        Subject subject = subjects.apply(known.node());
+    private boolean isDisputed(ObservedPacket mail, Alive known) {
+        NameHistory subject = subjects.apply(known.node());
         return known.address().socketAddress().equals(mail.packet().to())
                 && subject != null
                 && subject.usedTwice(known.incarnation())
@@ -144,7 +144,7 @@ final class DirectMessages {
     }
 
     /** In a large cluster, a process sends each of its own suspicions and refutations once to each member. */
-    private boolean isShortcut(Mail mail, String author, Message message) {
+    private boolean isShortcut(ObservedPacket mail, String author, Message message) {
         return author.equals(witness.name())
                 && witness.life().node().inspect().knownNodes() > SMALL_CLUSTER
                 && isFirst(shortcuts, mail, message)
@@ -154,12 +154,12 @@ final class DirectMessages {
     /**
      * A process with Serf sends each of its own announcements, and that it has left, once to each member.
      */
-    private boolean isOwnNews(Mail mail, String node, Message message) {
+    private boolean isOwnNews(ObservedPacket mail, String node, Message message) {
         return node.equals(witness.name()) && witness.life().serf().isPresent() && isFirst(ownNews, mail, message);
     }
 
     /** A crashed member and its successor may have the same address. */
-    private boolean isFirst(Map<Told, Integer> told, Mail mail, Message message) {
+    private boolean isFirst(Map<Told, Integer> told, ObservedPacket mail, Message message) {
         InetSocketAddress receiver = mail.packet().to();
         int times = told.merge(new Told(receiver, message), 1, Integer::sum);
         return times == 1 || times <= membersAt(receiver);
@@ -189,13 +189,13 @@ final class DirectMessages {
      * A node that is accused although it has refuted corrects its accuser. A node that is asked about another one, and accuses that of
      * what it has refuted, is corrected by the one it asks. Both happen at once, and once for each packet.
      */
-    private boolean isCorrection(Mail mail, Alive answer) {
+    private boolean isCorrection(ObservedPacket mail, Alive answer) {
         Node known = witness.life().node().node(answer.node());
         if (known == null || known.state() != NodeState.ALIVE || known.incarnation() != answer.incarnation()) {
             return false;
         }
         boolean own = answer.node().equals(witness.name());
-        for (Mail read : witness.received()) {
+        for (ObservedPacket read : witness.received()) {
             if (read.packet().from().equals(mail.packet().to())
                     && ((own && accuses(read, answer)) || asks(read, answer))) {
                 counted(own ? "refutation sent to the accuser" : "correction sent");
@@ -206,14 +206,14 @@ final class DirectMessages {
     }
 
     /** Whether the sender itself accuses this process; nodes that pass on an accusation are not corrected. */
-    private boolean accuses(Mail read, Alive answer) {
+    private boolean accuses(ObservedPacket read, Alive answer) {
         return read.messages().stream()
                 .map(message -> refutedAccuser(message, answer))
                 .anyMatch(accuser -> accuser != null && isFrom(accuser, read));
     }
 
     /** Whether the sender accuses a node, and then pings. */
-    private boolean asks(Mail read, Alive answer) {
+    private boolean asks(ObservedPacket read, Alive answer) {
         boolean accused = false;
         for (Message message : read.messages()) {
             accused |= refutedAccuser(message, answer) != null;
@@ -236,14 +236,14 @@ final class DirectMessages {
         return accused.equals(answer.node()) && incarnation < answer.incarnation();
     }
 
-    private boolean isFrom(String sender, Mail read) {
+    private boolean isFrom(String sender, ObservedPacket read) {
         Belief known = witness.beliefs().get(sender);
         return known != null
                 && known.node().address().socketAddress().equals(read.packet().from());
     }
 
     /** A node that is gone, but sends or wants its name back, is told what it must refute. */
-    private boolean isObjection(Mail mail, Suspect objection) {
+    private boolean isObjection(ObservedPacket mail, Suspect objection) {
         Belief gone = witness.beliefs().get(objection.node());
         boolean own = objection.from().equals(witness.name());
         if (own && mail.isLate()) {
@@ -261,7 +261,7 @@ final class DirectMessages {
     private boolean answersAnnouncement(Belief gone, Suspect objection) {
         // Older packets of a node that died recently may still arrive; only nodes that have just started announce 1.
         long latest = getsGossip(gone) ? 1 : objection.incarnation();
-        for (Mail read : witness.received()) {
+        for (ObservedPacket read : witness.received()) {
             if (read.messages().stream().anyMatch(message -> announces(message, gone.node(), latest))) {
                 counted("objection sent");
                 return objectedTo.add(read);
@@ -284,7 +284,7 @@ final class DirectMessages {
     }
 
     /** A node at another address wants the name of a dead one: it is told once, at the moment when the name becomes free. */
-    private boolean tellsSuccessor(Belief gone, Mail mail) {
+    private boolean tellsSuccessor(Belief gone, ObservedPacket mail) {
         long reclaim = witness.life().config().admission().deadNodeReclaim().toNanos();
         long since = witness.now() - gone.sinceNanos();
         return gone.node().state() == NodeState.DEAD

@@ -41,12 +41,12 @@ final class GossipRules extends Rules {
     /** The most nodes the process has known since it could not send: packets filled then are sent later. */
     private int nodesWhileBlocked;
 
-    GossipRules(Witness witness, Checker checker) {
+    GossipRules(ObservedNode witness, Checker checker) {
         super(witness, checker);
     }
 
     @Override
-    void sent(Mail mail) {
+    void sent(ObservedPacket mail) {
         int bytes = mail.packet().bytes().length;
         int max = config().gossip().packetSize();
         if (bytes > max) {
@@ -74,7 +74,7 @@ final class GossipRules extends Rules {
     }
 
     /** The news that a node is gone replaces all suspicions. */
-    private void accusesOnlyMembers(Mail mail, Message message) {
+    private void accusesOnlyMembers(ObservedPacket mail, Message message) {
         if (message instanceof Suspect suspicion && !suspicion.refused() && !mail.isLate()) {
             Belief belief = witness.beliefs().get(suspicion.node());
             if (belief != null && !belief.isMember()) {
@@ -85,7 +85,7 @@ final class GossipRules extends Rules {
         }
     }
 
-    private void countNews(Mail mail, Topic topic, Message message) {
+    private void countNews(ObservedPacket mail, Topic topic, Message message) {
         if (!message.equals(topic.current)) {
             if (topic.replaced.contains(message)) {
                 violated(Safety.S16, "it sends " + message + " after " + topic.current);
@@ -103,7 +103,7 @@ final class GossipRules extends Rules {
         topic.limit = limit(mail);
     }
 
-    private void countBroadcast(Mail mail) {
+    private void countBroadcast(ObservedPacket mail) {
         broadcastLimit = Math.max(broadcastLimit, limit(mail));
         long max = (witness.life().broadcasts() - broadcastsBefore) * broadcastLimit;
         if (++broadcastsSent > max) {
@@ -112,7 +112,7 @@ final class GossipRules extends Rules {
     }
 
     /** How often news may be sent that is in this packet: it depends on how many nodes the process knew when it filled the packet. */
-    private int limit(Mail mail) {
+    private int limit(ObservedPacket mail) {
         int nodes = mail.isLate()
                 ? nodesWhileBlocked
                 : witness.life().node().inspect().knownNodes();

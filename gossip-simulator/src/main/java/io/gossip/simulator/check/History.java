@@ -14,40 +14,40 @@ import org.jspecify.annotations.Nullable;
 /** All names and nonces that were ever used, the events that were delivered, and all running processes. */
 final class History {
 
-    private final Map<String, Subject> subjects = new LinkedHashMap<>();
-    private final Map<Life, Witness> witnesses = new LinkedHashMap<>();
-    private final Map<InetSocketAddress, Witness> byAddress = new HashMap<>();
+    private final Map<String, NameHistory> subjects = new LinkedHashMap<>();
+    private final Map<Life, ObservedNode> witnesses = new LinkedHashMap<>();
+    private final Map<InetSocketAddress, ObservedNode> byAddress = new HashMap<>();
     private final Set<Bytes> nonces = new HashSet<>();
     private final Map<String, Set<UserEvent>> delivered = new HashMap<>();
 
-    Witness begun(Life life) {
-        Witness witness = new Witness(life);
+    ObservedNode begun(Life life) {
+        ObservedNode witness = new ObservedNode(life);
         witnesses.put(life, witness);
         byAddress.put(life.transport().localAddress(), witness);
-        subjects.computeIfAbsent(life.name(), name -> new Subject());
+        subjects.computeIfAbsent(life.name(), name -> new NameHistory());
         return witness;
     }
 
-    void ended(Witness witness) {
+    void ended(ObservedNode witness) {
         byAddress.remove(witness.life().transport().localAddress(), witness);
         witnesses.remove(witness.life());
     }
 
     /** What is known about a process, or null if it does not run. */
     @Nullable
-    Witness witness(Life life) {
+    ObservedNode witness(Life life) {
         return witnesses.get(life);
     }
 
     /** The process that runs at an address, or null. */
     @Nullable
-    Witness at(InetSocketAddress address) {
+    ObservedNode at(InetSocketAddress address) {
         return byAddress.get(address);
     }
 
     /** What is known about a name, or null if no process ever had it. */
     @Nullable
-    Subject subject(String name) {
+    NameHistory subject(String name) {
         return subjects.get(name);
     }
 

@@ -13,28 +13,28 @@ final class Lateness {
     /** Maximum error of a clock. */
     private static final double DRIFT = 0.002;
 
-    private final ToLongFunction<Witness> clock;
-    private final Witness witness;
+    private final ToLongFunction<ObservedNode> clock;
+    private final ObservedNode witness;
     private final Map<Object, Long> dueSince = new HashMap<>();
 
     /** Measures by one of the two clocks, {@link #working} or {@link #sending}. */
-    Lateness(Witness witness, ToLongFunction<Witness> clock) {
+    Lateness(ObservedNode witness, ToLongFunction<ObservedNode> clock) {
         this.witness = witness;
         this.clock = clock;
     }
 
     /** How late the event loop ran its timers in all, because it was paused, slow or busy. */
-    static long late(Witness witness) {
+    static long late(ObservedNode witness) {
         return witness.life().loop().lateNanos();
     }
 
     /** A clock that stands still while the event loop is late. */
-    static long working(Witness witness) {
+    static long working(ObservedNode witness) {
         return witness.now() - late(witness);
     }
 
     /** A clock that also stands still while the process cannot send. */
-    static long sending(Witness witness) {
+    static long sending(ObservedNode witness) {
         return working(witness) - witness.life().transport().blockedNanos();
     }
 

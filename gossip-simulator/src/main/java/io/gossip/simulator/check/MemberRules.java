@@ -2,7 +2,7 @@ package io.gossip.simulator.check;
 
 import io.gossip.memberlist.Node;
 import io.gossip.simulator.SimulationListener.Kind;
-import io.gossip.simulator.check.Subject.Announced;
+import io.gossip.simulator.check.NameHistory.Announced;
 import io.gossip.wire.Message;
 import io.gossip.wire.Message.Alive;
 import io.gossip.wire.Message.Dead;
@@ -14,14 +14,14 @@ import java.util.Set;
 /** What a process knows about the members is what they have announced, and what its events say. */
 final class MemberRules extends Rules {
 
-    MemberRules(Witness witness, Checker checker) {
+    MemberRules(ObservedNode witness, Checker checker) {
         super(witness, checker);
     }
 
     @Override
     void changed(ReportedChange change) {
         Node after = change.after();
-        Subject subject = history().subject(after.name());
+        NameHistory subject = history().subject(after.name());
         if (subject == null) {
             violated(Safety.S8, "it sees " + change);
         }
@@ -35,7 +35,7 @@ final class MemberRules extends Rules {
     }
 
     @Override
-    void sent(Mail mail) {
+    void sent(ObservedPacket mail) {
         for (Message message : mail.messages()) {
             if (message instanceof Alive alive) {
                 knowsNoHigherIncarnation(alive.node(), alive.incarnation(), "sends");
@@ -48,7 +48,7 @@ final class MemberRules extends Rules {
     }
 
     private void knowsNoHigherIncarnation(String name, long incarnation, String verb) {
-        Subject subject = history().subject(name);
+        NameHistory subject = history().subject(name);
         // The announcements of an impostor are unknown.
         if (subject != null && !subject.hasImpostors() && incarnation > subject.highestIncarnation()) {
             violated(
@@ -67,7 +67,7 @@ final class MemberRules extends Rules {
         }
     }
 
-    private void hasAnnouncedContent(ReportedChange change, Subject subject) {
+    private void hasAnnouncedContent(ReportedChange change, NameHistory subject) {
         Belief before = change.before();
         Node after = change.after();
         if (change.kind() != Kind.SUSPECTED && change.kind() != Kind.LEFT) {

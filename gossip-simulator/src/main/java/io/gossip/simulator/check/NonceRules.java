@@ -16,12 +16,12 @@ final class NonceRules extends Rules {
     private static final int VERSION_BYTES = 1;
     private static final int NONCE_BYTES = 12;
 
-    NonceRules(Witness witness, Checker checker) {
+    NonceRules(ObservedNode witness, Checker checker) {
         super(witness, checker);
     }
 
     @Override
-    void sent(Mail mail) {
+    void sent(ObservedPacket mail) {
         FramingConfig framing = config().framing();
         if (!framing.keyring().isEmpty() && framing.verifyOutgoing()) {
             byte[] packet = mail.packet().bytes();

@@ -41,12 +41,12 @@ final class ProbeRules extends Rules {
     /** Since when it has probed no member, although it knew some. */
     private long idleSince = witness.now();
 
-    ProbeRules(Witness witness, Checker checker) {
+    ProbeRules(ObservedNode witness, Checker checker) {
         super(witness, checker);
     }
 
     @Override
-    void sent(Mail mail) {
+    void sent(ObservedPacket mail) {
         for (Message message : mail.messages()) {
             if (message instanceof Ack ack) {
                 acked.add(ack.sequence());

@@ -2,11 +2,12 @@ package io.gossip.simulator.check;
 
 import io.gossip.memberlist.Node;
 import io.gossip.simulator.SimulationListener.Kind;
-import io.gossip.simulator.check.Subject.Announced;
+import io.gossip.simulator.check.NameHistory.Announced;
 import org.jspecify.annotations.Nullable;
 
 /** A change of a member, as a process reports it: what the process knew before, null if nothing, and what it knows now. */
-record ReportedChange(Witness witness, Kind kind, @Nullable Belief before, Node after) {
+record ReportedChange(
+        ObservedNode witness, Kind kind, @Nullable Belief before, Node after) {
 
     boolean aboutItself() {
         return after.name().equals(witness.name());

@@ -32,7 +32,7 @@ final class ResourceRules extends Rules {
     private long instant;
     private long stepsLeft;
 
-    ResourceRules(Witness witness, Checker checker) {
+    ResourceRules(ObservedNode witness, Checker checker) {
         super(witness, checker);
     }
 

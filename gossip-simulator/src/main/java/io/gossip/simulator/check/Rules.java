@@ -11,22 +11,22 @@ import io.gossip.virtual.VirtualNetwork.Packet;
  */
 abstract class Rules {
 
-    final Witness witness;
+    final ObservedNode witness;
     private final Checker checker;
 
-    Rules(Witness witness, Checker checker) {
+    Rules(ObservedNode witness, Checker checker) {
         this.witness = witness;
         this.checker = checker;
     }
 
-    /** The process reports a change; {@link Witness#beliefs} still has the state before it. */
+    /** The process reports a change; {@link ObservedNode#beliefs} still has the state before it. */
     void changed(ReportedChange change) {}
 
     /** The process has removed a member from its table. */
     void forgotten(Belief last) {}
 
     /** The process has sent a packet. */
-    void sent(Mail mail) {}
+    void sent(ObservedPacket mail) {}
 
     /** The process has sent a whole request or response over a stream. */
     void streamSent(Packet piece) {}

@@ -41,12 +41,12 @@ final class SerfRules extends Rules {
     private @Nullable SerfInspection last;
     private @Nullable Coordinate position;
 
-    SerfRules(Witness witness, Checker checker) {
+    SerfRules(ObservedNode witness, Checker checker) {
         super(witness, checker);
     }
 
     @Override
-    void sent(Mail mail) {
+    void sent(ObservedPacket mail) {
         for (Message message : mail.messages()) {
             if (message instanceof User user && isResponse(user.payload())) {
                 count("query answered");

@@ -28,7 +28,7 @@ final class StateRules extends Rules {
     /** Since when this process has pinged each name out of turn, without a break. */
     private final Map<String, Long> askedSince = new HashMap<>();
 
-    StateRules(Witness witness, Checker checker) {
+    StateRules(ObservedNode witness, Checker checker) {
         super(witness, checker);
     }
 
@@ -105,7 +105,7 @@ final class StateRules extends Rules {
 
     /** Whether the node itself has announced that it leaves. */
     private boolean hasLeft(ReportedChange change) {
-        Subject subject = history().subject(change.after().name());
+        NameHistory subject = history().subject(change.after().name());
         return change.aboutItself()
                 || (subject != null && subject.highestLeave() >= change.after().incarnation());
     }
@@ -202,7 +202,7 @@ final class StateRules extends Rules {
         if (refutes && name.equals(witness.name()) && incarnation >= own && incarnation < PLAUSIBLE) {
             violated(Safety.S6, "it is " + own + " after an accusation of incarnation " + incarnation);
         }
-        Subject subject = history().subject(name);
+        NameHistory subject = history().subject(name);
         if (subject != null && witness.beliefs().containsKey(name) && incarnation <= subject.highestIncarnation()) {
             accused.merge(name, incarnation, Math::max);
         }

@@ -10,7 +10,11 @@ import org.jspecify.annotations.Nullable;
  * reported, and whether the engine dropped some of the input, so that it need not act on it.
  */
 record Step(
-        Inspection before, Inspection after, List<Mail> received, List<ReportedChange> changes, boolean droppedInput) {
+        Inspection before,
+        Inspection after,
+        List<ObservedPacket> received,
+        List<ReportedChange> changes,
+        boolean droppedInput) {
 
     /** Whether it reported a change of this node. */
     boolean changed(String name) {

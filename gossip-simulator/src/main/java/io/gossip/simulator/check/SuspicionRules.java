@@ -42,7 +42,7 @@ final class SuspicionRules extends Rules {
     /** Violations by the changes of this step. A member may end at once if its name goes to a successor, which S20 checks. */
     private final List<Objection> objections = new ArrayList<>();
 
-    SuspicionRules(Witness witness, Checker checker) {
+    SuspicionRules(ObservedNode witness, Checker checker) {
         super(witness, checker);
     }
 
@@ -53,12 +53,15 @@ final class SuspicionRules extends Rules {
             boolean toldByStranger = isToldByStranger(message -> message instanceof Suspect suspect
                     && !suspect.refused()
                     && suspect.node().equals(name));
-            hasReason(change, Subject::suspected, toldByStranger || probedInVain(name), "probed it in vain");
+            hasReason(change, NameHistory::suspected, toldByStranger || probedInVain(name), "probed it in vain");
         } else if (change.after().state() == NodeState.DEAD && !change.aboutItself()) {
             boolean toldByStranger = isToldByStranger(
                     message -> message instanceof Dead dead && dead.node().equals(name));
             hasReason(
-                    change, Subject::dead, toldByStranger || hadItsTime(change), "suspected it for the shortest time");
+                    change,
+                    NameHistory::dead,
+                    toldByStranger || hadItsTime(change),
+                    "suspected it for the shortest time");
             followsSuspicion(change);
         }
     }
@@ -68,8 +71,8 @@ final class SuspicionRules extends Rules {
      * own, and all others may follow it.
      */
     private void hasReason(
-            ReportedChange change, Function<Subject, Set<Long>> justified, boolean hasItsOwn, String reason) {
-        Subject subject = history().subject(change.after().name());
+            ReportedChange change, Function<NameHistory, Set<Long>> justified, boolean hasItsOwn, String reason) {
+        NameHistory subject = history().subject(change.after().name());
         if (subject == null) {
             return;
         }
@@ -115,7 +118,7 @@ final class SuspicionRules extends Rules {
 
     private void followsSuspicion(ReportedChange change) {
         Node after = change.after();
-        Subject subject = history().subject(after.name());
+        NameHistory subject = history().subject(after.name());
         if (subject != null && subject.highestSuspicion() < after.incarnation()) {
             objectTo(change, Safety.S12, ", and no node has suspected that");
         }

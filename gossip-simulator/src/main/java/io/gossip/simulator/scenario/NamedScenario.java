@@ -26,11 +26,11 @@ public enum NamedScenario {
     MASS_CRASH("a third of the nodes crash at the same time, and come back after a minute", Duration.ofMinutes(1));
 
     private final String description;
-    private final Duration calm;
+    private final Duration recovery;
 
-    NamedScenario(String description, Duration calm) {
+    NamedScenario(String description, Duration recovery) {
         this.description = description;
-        this.calm = calm;
+        this.recovery = recovery;
     }
 
     /**
@@ -40,7 +40,7 @@ public enum NamedScenario {
      */
     public Scenario of(int nodes) {
         FaultScript faults = FaultScript.parse(script(nodes));
-        return Scenario.of(nodes).with(faults).lasting(faults.length().plus(calm));
+        return Scenario.of(nodes).with(faults).lasting(faults.length().plus(recovery));
     }
 
     private String script(int nodes) {

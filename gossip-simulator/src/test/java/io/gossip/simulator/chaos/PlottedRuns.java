@@ -18,7 +18,7 @@ final class PlottedRuns {
 
     /** The cluster has settled when the story begins. Times count from its start, so that they are the same for every engine. */
     static ChaosRun drawn(Plot plot, int nodes, long seed) {
-        Draw draw = new Draw(new Chance(seed).stream(plot + " with " + nodes), nodes);
+        RandomParameters draw = new RandomParameters(new Chance(seed).stream(plot + " with " + nodes), nodes);
         Duration begin = draw.time(70_000, 100_000);
         FaultScript script = new FaultScript(plot.faults(draw, MOST_NODES, begin));
         return new ChaosRun(seed, nodes, script, ChaosSettings.ofPods(script, true));

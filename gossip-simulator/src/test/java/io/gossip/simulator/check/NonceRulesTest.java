@@ -21,7 +21,7 @@ class NonceRulesTest {
     private static final int STREAM_HEADER_BYTES = 5;
 
     private final Simulation simulation = encryptedSimulation();
-    private final Witness witness = new Witness(simulation.addHost().start());
+    private final ObservedNode witness = new ObservedNode(simulation.addHost().start());
     private final Checker checker = Checker.of(encryptedSimulation());
     private final NonceRules rules = new NonceRules(witness, checker);
     private final NonceRules rulesOfAnotherProcess = new NonceRules(witness, checker);
@@ -75,10 +75,10 @@ class NonceRulesTest {
         rules.sent(packet(end));
     }
 
-    private Mail packet(int end) {
+    private ObservedPacket packet(int end) {
         byte[] bytes = new byte[40];
         bytes[LAST_BYTE_OF_NONCE] = (byte) end;
-        return new Mail(witness, sent(bytes), List.of(), 0);
+        return new ObservedPacket(witness, sent(bytes), List.of(), 0);
     }
 
     private void sendOverStream(int end) {

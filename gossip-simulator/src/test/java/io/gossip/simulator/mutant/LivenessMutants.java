@@ -40,7 +40,7 @@ final class LivenessMutants {
                         "a refutation is not sent",
                         List.of(
                                 weave("Membership.broadcast", LivenessAdvice.Mute.class),
-                                replace("Corrections.accused", StubMethod.INSTANCE)),
+                                replace("RefutationRepeater.accused", StubMethod.INSTANCE)),
                         "nodes 5" + HASTY + ", drills accuse: ",
                         1),
                 new Mutant(
@@ -70,7 +70,7 @@ final class LivenessMutants {
                 new Mutant(
                         "L4",
                         "there is room for eight nodes",
-                        weave("Plausibility.mayEnter", LivenessAdvice.Full.class),
+                        weave("MessageValidator.mayEnter", LivenessAdvice.Full.class),
                         "nodes 8" + HASTY + ", drills join: ",
                         1),
                 new Mutant(
@@ -200,7 +200,7 @@ final class LivenessMutants {
                 new Mutant(
                         "L15",
                         "of another version only one is taken in, until most have it",
-                        weave("Plausibility.versionsMakeSense", LivenessAdvice.OneOfAKind.class),
+                        weave("MessageValidator.versionsMakeSense", LivenessAdvice.OneOfAKind.class),
                         "nodes 6" + HASTY + ", drills upgrade: ",
                         1),
                 new Mutant(

@@ -105,7 +105,7 @@ final class SafetyMutants {
                 new Mutant(
                         "S9",
                         "deaths are not reported",
-                        weave("Application.changed", MutantAdvice.Tactful.class),
+                        weave("DelegateInvoker.changed", MutantAdvice.Tactful.class),
                         "nodes 8" + CUTS,
                         1),
                 new Mutant(
@@ -171,49 +171,49 @@ final class SafetyMutants {
                 new Mutant(
                         "S16",
                         "every accusation is answered, also one that is new or passed on",
-                        weave("Corrections.accused", MutantAdvice.Talkative.class),
+                        weave("RefutationRepeater.accused", MutantAdvice.Talkative.class),
                         "nodes 8" + HEARSAY,
                         3),
                 new Mutant(
                         "S16",
                         "accusers are answered twice",
-                        weave("Corrections.tell", MutantAdvice.Insistent.class),
+                        weave("RefutationRepeater.tell", MutantAdvice.Insistent.class),
                         "nodes 8" + HEARSAY,
                         3),
                 new Mutant(
                         "S16",
                         "nodes that have not asked are corrected, too",
-                        weave("Corrections.accused", MutantAdvice.Officious.class),
+                        weave("RefutationRepeater.accused", MutantAdvice.Officious.class),
                         "nodes 8" + HEARSAY,
                         3),
                 new Mutant(
                         "S16",
                         "it is asked again and again before the verdict",
-                        weave("SecondOpinion.ask", MutantAdvice.Nosy.class),
+                        weave("DeathConfirmation.ask", MutantAdvice.Nosy.class),
                         "nodes 8" + CUTS,
                         1),
                 new Mutant(
                         "S16",
                         "calls back twice for one packet",
-                        weave("Corrections.objection", MutantAdvice.Hoarse.class),
+                        weave("RefutationRepeater.objection", MutantAdvice.Hoarse.class),
                         "nodes 8" + ECHOES,
                         3),
                 new Mutant(
                         "S16",
                         "calls back the recently dead",
-                        weave("Corrections.objection", MutantAdvice.Mourning.class),
+                        weave("RefutationRepeater.objection", MutantAdvice.Mourning.class),
                         "nodes 8" + ECHOES,
                         3),
                 new Mutant(
                         "S16",
                         "calls back a node that is somewhere else",
-                        weave("Corrections.objection", MutantAdvice.Elsewhere.class),
+                        weave("RefutationRepeater.objection", MutantAdvice.Elsewhere.class),
                         "nodes 8" + ECHOES,
                         3),
                 new Mutant(
                         "S16",
                         "a node that claims a name is told everything again and again",
-                        weave("Claims.tell", MutantAdvice.Repetitive.class),
+                        weave("NameClaims.tell", MutantAdvice.Repetitive.class),
                         "nodes 8, profile lan, packet 1400, reclaim 1s: crash 30% silent moved at 2s for 1s",
                         1),
                 new Mutant(
@@ -231,7 +231,7 @@ final class SafetyMutants {
                 new Mutant(
                         "S17",
                         "there is always room for one more node",
-                        replace("Plausibility.mayEnter", FixedValue.value(true)),
+                        replace("MessageValidator.mayEnter", FixedValue.value(true)),
                         "nodes 8" + FULL,
                         1),
                 new Mutant(
@@ -299,7 +299,7 @@ final class SafetyMutants {
                 new Mutant(
                         "S20",
                         "a name may move at any time",
-                        replace("Claims.isFree", FixedValue.value(true)),
+                        replace("NameClaims.isFree", FixedValue.value(true)),
                         "nodes 8" + LAN + "crash 30% moved at 2s for 1s",
                         1),
                 new Mutant(
@@ -311,7 +311,7 @@ final class SafetyMutants {
                 new Mutant(
                         "S21",
                         "each request to a helper leaves a ping that was never sent",
-                        weave("Inquiry.ask", MutantAdvice.Expectant.class),
+                        weave("IndirectProbe.ask", MutantAdvice.Expectant.class),
                         "nodes 8" + CUTS,
                         1),
                 new Mutant(

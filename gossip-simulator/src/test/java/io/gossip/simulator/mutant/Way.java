@@ -22,13 +22,13 @@ enum Way {
     NEWS_ON_PINGS(skip("PacketSender.send", "fill")),
     REGULAR_PUSH_PULL(skip("AntiEntropy.exchangeRegularly", "exchangeWithRandomMember")),
     EARLY_PUSH_PULL(stub("AntiEntropy.hurryIfManyJoined")),
-    DIRECT_ANNOUNCEMENT(stub("OwnNews.announce")),
-    DIRECT_LEAVE(skip("OwnNews.leave", "getsConfirmations")),
+    DIRECT_ANNOUNCEMENT(stub("DirectAnnouncer.announce")),
+    DIRECT_LEAVE(skip("DirectAnnouncer.leave", "getsConfirmations")),
     DIRECT_SUSPICION(stub("DirectSender.accused")),
     DIRECT_REFUTATION(stub("DirectSender.refuted")),
-    CORRECTION_OF_ACCUSER(skip("Corrections.accused", "tell")),
-    CORRECTION_OF_RETURNER(stub("Corrections.announced")),
-    DIRECT_EVENTS(stub("Audience.isDirect")),
+    CORRECTION_OF_ACCUSER(skip("RefutationRepeater.accused", "tell")),
+    CORRECTION_OF_RETURNER(stub("RefutationRepeater.announced")),
+    DIRECT_EVENTS(stub("DirectRecipients.isDirect")),
     CATCH_UP(stub("CatchUp.add")),
     DIRECT_QUERIES(stub("OutgoingQueries.sendDirectly")),
     RELAY_TREE(replace("RelayTree.parent", MethodCall.invoke(named("member")).withArgument(0))),
@@ -36,18 +36,18 @@ enum Way {
     LEAVE_CHECK(stub("LeaveCheck.ask")),
 
     REGULAR_PROBE(stub("FailureDetector.probeNext")),
-    HELPERS(emptyList("Helpers.choose", 3)),
+    HELPERS(emptyList("HelperSelection.choose", 3)),
     TCP_PING(skip("Probe.timeIsOver", "answeredOverTcp")),
     SHARED_SCHEDULE(skip("FailureDetector.nextTurn", "sharesSchedule")),
     REFUSAL(skip("Probe.tcpPingEnded", "has")),
-    SEARCH_FOR_HELPERS(weave("Inquiry.search", NoFurtherRound.class)),
+    SEARCH_FOR_HELPERS(weave("IndirectProbe.search", NoFurtherRound.class)),
     IDLE_CONNECTION(stub("Watches.keep")),
     PROBE_AFTER_CALL(stub("FailureDetector.probeNow")),
     MASS_FAILURE(stub("MassFailure.suspected")),
-    SECOND_OPINION(stub("SecondOpinion.ask")),
-    HEARSAY(stub("Hearsay.concerns")),
-    ABSENCE(stub("Absence.start")),
-    QUESTION_TO_OWNER(stub("Claims.askOwner"));
+    SECOND_OPINION(stub("DeathConfirmation.ask")),
+    HEARSAY(stub("StateReconciler.concerns")),
+    ABSENCE(stub("AbsenceDetector.start")),
+    QUESTION_TO_OWNER(stub("NameClaims.askOwner"));
 
     private final List<Change> changes;
 

@@ -17,7 +17,7 @@ public final class PublishedNodes {
     private NamedList<Node> members = new NamedList<>(List.of(), Node::name);
 
     /** Must be created before the node starts. */
-    public PublishedNodes(MemberTable table, Application application) {
+    public PublishedNodes(MemberTable table, DelegateInvoker application) {
         this.table = table;
         application.onNewSnapshot(changed::add);
     }

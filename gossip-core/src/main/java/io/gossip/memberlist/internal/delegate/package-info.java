@@ -1,5 +1,5 @@
 /**
- * Calls the application's delegates, on the event loop or on another thread. Start at {@code Application}, the protocol's view of them.
+ * Calls the application's delegates, on the event loop or on another thread. Start at {@code DelegateInvoker}, the protocol's view of them.
  */
 @NullMarked
 package io.gossip.memberlist.internal.delegate;

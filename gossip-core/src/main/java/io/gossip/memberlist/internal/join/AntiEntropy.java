@@ -3,14 +3,14 @@ package io.gossip.memberlist.internal.join;
 import io.gossip.memberlist.MemberlistConfig;
 import io.gossip.memberlist.MemberlistMetrics;
 import io.gossip.memberlist.Refinement;
-import io.gossip.memberlist.internal.delegate.Application;
+import io.gossip.memberlist.internal.delegate.DelegateInvoker;
 import io.gossip.memberlist.internal.link.StreamClient;
 import io.gossip.memberlist.internal.link.StreamClient.Pinged;
 import io.gossip.memberlist.internal.proof.Proofs;
 import io.gossip.memberlist.internal.report.Warnings;
-import io.gossip.memberlist.internal.swim.Hearsay;
 import io.gossip.memberlist.internal.swim.Intake;
 import io.gossip.memberlist.internal.swim.OwnState;
+import io.gossip.memberlist.internal.swim.StateReconciler;
 import io.gossip.memberlist.internal.table.MemberEntry;
 import io.gossip.memberlist.internal.table.MemberTable;
 import io.gossip.memberlist.internal.table.PushPullInterval;
@@ -75,9 +75,9 @@ public final class AntiEntropy implements MemberTable.Listener {
     private final Intake intake;
     private final OwnState own;
     private final Proofs proofs;
-    private final Hearsay hearsay;
-    private final Absence absence;
-    private final Application application;
+    private final StateReconciler reconciler;
+    private final AbsenceDetector absence;
+    private final DelegateInvoker application;
     private final StreamClient streams;
     private final MemberlistMetrics metrics;
     private final RandomGenerator random;
@@ -96,9 +96,9 @@ public final class AntiEntropy implements MemberTable.Listener {
             Intake intake,
             OwnState own,
             Proofs proofs,
-            Hearsay hearsay,
-            Absence absence,
-            Application application,
+            StateReconciler reconciler,
+            AbsenceDetector absence,
+            DelegateInvoker application,
             StreamClient streams,
             MemberlistMetrics metrics,
             RandomGenerator random,
@@ -109,7 +109,7 @@ public final class AntiEntropy implements MemberTable.Listener {
         this.table = table;
         this.intake = intake;
         this.own = own;
-        this.hearsay = hearsay;
+        this.reconciler = reconciler;
         this.absence = absence;
         this.proofs = proofs;
         this.application = application;
@@ -159,7 +159,7 @@ public final class AntiEntropy implements MemberTable.Listener {
     public void answerTo(PushPull theirs, Consumer<PushPull> then) {
         proofs.heard(theirs, null);
         boolean longProofs = theirs.chains().isEmpty();
-        localState(theirs.join(), Application.bytesOf(theirs), () -> longProofs, then);
+        localState(theirs.join(), DelegateInvoker.bytesOf(theirs), () -> longProofs, then);
     }
 
     private void localState(boolean join, long keptBytes, BooleanSupplier longProofs, Consumer<PushPull> then) {
@@ -228,7 +228,7 @@ public final class AntiEntropy implements MemberTable.Listener {
             }
             done.accept(null);
         };
-        if (hearsay.concerns(theirs.nodes())) {
+        if (reconciler.concerns(theirs.nodes())) {
             intake.mergeChecked(theirs.nodes(), merged);
         } else if (join && knowsNoOther() && isCommonKnowledge(theirs.nodes())) {
             intake.mergeQuietly(theirs.nodes(), merged);

@@ -40,7 +40,7 @@ import org.slf4j.LoggerFactory;
  * <p>A seed is joined whichever node answers there, because the user has configured the address. A lost member has to
  * answer a ping by name first, because its address may now belong to another cluster. One that returns under a new name
  * is therefore found through the seeds. {@link RejoinDelays} decides when to try, {@link SeedPauses} which seeds to leave out, and
- * {@link Isolation} what to tell the operator.
+ * {@link IsolationWarning} what to tell the operator.
  *
  * <p>A node that is <em>alone</em> tries all seeds in each round, and a few lost members. In a cluster of any size,
  * about {@value #SEARCHERS} nodes try the seeds and a member that is {@linkplain LostMembers split off}. For each other
@@ -74,7 +74,7 @@ public final class Rejoiner implements MemberTable.Listener {
     private final Predicate<InetSocketAddress> own;
     private final RejoinDelays delays;
     private final SeedPauses pauses;
-    private final Isolation isolation;
+    private final IsolationWarning isolation;
     private final List<SeedAddress> seeds;
     private final LostMembers lost;
 
@@ -147,7 +147,7 @@ public final class Rejoiner implements MemberTable.Listener {
                         : 0);
         this.delays = new RejoinDelays(settings, loop, random);
         this.pauses = new SeedPauses(loop, table);
-        this.isolation = new Isolation(settings.maxBackoff(), loop, warnings);
+        this.isolation = new IsolationWarning(settings.maxBackoff(), loop, warnings);
         this.intervalNanos = settings.interval().toNanos();
         this.streamTimeoutNanos = config.streams().timeout().toNanos();
         table.listen(this);

@@ -4,7 +4,7 @@ import io.gossip.memberlist.Inspection;
 import io.gossip.memberlist.MemberlistConfig;
 import io.gossip.memberlist.MemberlistMetrics;
 import io.gossip.memberlist.Refinement;
-import io.gossip.memberlist.internal.delegate.Application;
+import io.gossip.memberlist.internal.delegate.DelegateInvoker;
 import io.gossip.memberlist.internal.link.PacketSender;
 import io.gossip.memberlist.internal.link.PendingAcks;
 import io.gossip.memberlist.internal.link.StreamClient;
@@ -12,7 +12,7 @@ import io.gossip.memberlist.internal.link.StreamClient.Pinged;
 import io.gossip.memberlist.internal.link.TcpFallback;
 import io.gossip.memberlist.internal.report.Warnings;
 import io.gossip.memberlist.internal.spread.DirectSender;
-import io.gossip.memberlist.internal.swim.Helpers;
+import io.gossip.memberlist.internal.swim.HelperSelection;
 import io.gossip.memberlist.internal.swim.LocalHealth;
 import io.gossip.memberlist.internal.swim.Membership;
 import io.gossip.memberlist.internal.table.MemberEntry;
@@ -48,7 +48,7 @@ import org.slf4j.LoggerFactory;
  * </pre>
  *
  * <p>If the host refuses the TCP connection, the process has ended or a firewall rejects connections. Helpers are then
- * asked at once ({@link Inquiry}). Unless one of them reaches the target, callers learn of the refusal, but the probe
+ * asked at once ({@link IndirectProbe}). Unless one of them reaches the target, callers learn of the refusal, but the probe
  * continues: only silence until its end raises a suspicion ({@link Refinement#REFUSAL}; without it, the TCP ping also
  * waits for the probe timeout).
  *
@@ -103,10 +103,10 @@ public final class Probe implements PendingAcks.Listener, Transport.SendListener
             EventLoop loop,
             MemberTable table,
             Membership membership,
-            Application application,
+            DelegateInvoker application,
             LocalHealth health,
             PendingAcks pendingAcks,
-            Helpers helpers,
+            HelperSelection helpers,
             PacketSender sender,
             DirectSender direct,
             StreamClient streams,
@@ -124,7 +124,7 @@ public final class Probe implements PendingAcks.Listener, Transport.SendListener
     private final long sequence;
     private final boolean urgent;
     private final Consumer<Probe> done;
-    private final Inquiry inquiry;
+    private final IndirectProbe indirectProbe;
     private long begunAt;
     private long startedAt;
     private long askedAt;
@@ -159,7 +159,7 @@ public final class Probe implements PendingAcks.Listener, Transport.SendListener
         this.sequence = tools.pendingAcks().newNumber();
         this.urgent = urgent;
         this.done = done;
-        this.inquiry = new Inquiry(tools, target, sequence);
+        this.indirectProbe = new IndirectProbe(tools, target, sequence);
     }
 
     /** Limits the warnings about each node. */
@@ -226,7 +226,7 @@ public final class Probe implements PendingAcks.Listener, Transport.SendListener
         if (refused) {
             tools.health().refusalWasWrong();
         }
-        inquiry.succeeded();
+        indirectProbe.succeeded();
         finish();
         creditHealth();
     }
@@ -251,12 +251,12 @@ public final class Probe implements PendingAcks.Listener, Transport.SendListener
     private void askOthers() {
         othersAsked = true;
         askedAt = loop().nanoTime();
-        List<MemberEntry> helpers = inquiry.firstHelpers();
+        List<MemberEntry> helpers = indirectProbe.firstHelpers();
         for (MemberEntry helper : helpers) {
             boolean nack = helper.versions().protocolMax() >= Versions.NACK;
             expectedNacks += nack ? 1 : 0;
             unsentRequests++;
-            inquiry.ask(helper, nack, requests);
+            indirectProbe.ask(helper, nack, requests);
         }
         if (helpers.isEmpty()) {
             awaitOthers();
@@ -281,7 +281,7 @@ public final class Probe implements PendingAcks.Listener, Transport.SendListener
             return;
         }
         askOverTcp();
-        inquiry.afterSilence();
+        indirectProbe.afterSilence();
         timer = loop().schedule(leftNanos, this::timeIsOver);
     }
 
@@ -306,7 +306,7 @@ public final class Probe implements PendingAcks.Listener, Transport.SendListener
         } else if (!finished && target.state() == NodeState.ALIVE) {
             refused = true;
             othersAsked = true;
-            inquiry.afterRefusal(this::refusalWasChecked);
+            indirectProbe.afterRefusal(this::refusalWasChecked);
         }
     }
 
@@ -317,7 +317,7 @@ public final class Probe implements PendingAcks.Listener, Transport.SendListener
     }
 
     private void reportRefusal() {
-        if (inquiry.isUnheard()) {
+        if (indirectProbe.isUnheard()) {
             tools.membership().refused(accusation(true), false);
         } else {
             accuse(accusation(true));
@@ -368,7 +368,7 @@ public final class Probe implements PendingAcks.Listener, Transport.SendListener
         if (!isMute()) {
             accuse(accusation(false));
         }
-        boolean surprising = stateAtStart == NodeState.ALIVE && inquiry.lacksPromptAnswer();
+        boolean surprising = stateAtStart == NodeState.ALIVE && indirectProbe.lacksPromptAnswer();
         if (surprising || !tools.config().has(Refinement.REFUSAL)) {
             // Helpers that do not even send a nack indicate a problem of this node.
             tools.health().adjust(expectedNacks > 0 ? Math.max(0, expectedNacks - nacks) : 1);
@@ -381,7 +381,7 @@ public final class Probe implements PendingAcks.Listener, Transport.SendListener
      */
     private boolean isMute() {
         long lookBackNanos = refused ? tools.config().probing().interval().toNanos() : 0;
-        return nacks == 0 && inquiry.isUnheard() && tools.helpers().pingedSince(begunAt - lookBackNanos);
+        return nacks == 0 && indirectProbe.isUnheard() && tools.helpers().pingedSince(begunAt - lookBackNanos);
     }
 
     /** An ack is a sign of good health, unless this node could not even send the ping (section 9.4). */
@@ -402,7 +402,7 @@ public final class Probe implements PendingAcks.Listener, Transport.SendListener
     void cancel() {
         finished = true;
         tools.pendingAcks().remove(sequence);
-        inquiry.end();
+        indirectProbe.end();
         Tasks.cancel(timer);
         Tasks.cancel(tcpTimer);
     }

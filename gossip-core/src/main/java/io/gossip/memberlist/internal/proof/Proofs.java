@@ -11,7 +11,7 @@ import io.gossip.memberlist.internal.link.PacketSender;
 import io.gossip.memberlist.internal.report.Warnings;
 import io.gossip.memberlist.internal.table.MemberEntry;
 import io.gossip.memberlist.internal.table.MemberTable;
-import io.gossip.memberlist.internal.table.Plausibility;
+import io.gossip.memberlist.internal.table.MessageValidator;
 import io.gossip.runtime.Printable;
 import io.gossip.wire.Bytes;
 import io.gossip.wire.Message;
@@ -55,7 +55,7 @@ public final class Proofs {
     private final MemberTable table;
     private final CertificateChains chains;
     private final PacketSender sender;
-    private final Plausibility plausibility;
+    private final MessageValidator validator;
     private final Warnings warnings;
 
     /** Null if proofs travel as they are. */
@@ -74,14 +74,14 @@ public final class Proofs {
             MemberTable table,
             CertificateChains chains,
             PacketSender sender,
-            Plausibility plausibility,
+            MessageValidator validator,
             Warnings warnings) {
         this.config = config;
         this.identities = identities;
         this.table = table;
         this.chains = chains;
         this.sender = sender;
-        this.plausibility = plausibility;
+        this.validator = validator;
         this.warnings = warnings;
         this.chained = identities instanceof ChainedProofs known && carriesChains(codec) ? known : null;
     }
@@ -365,7 +365,7 @@ public final class Proofs {
             } else if (waiting < MAX_WAITING) {
                 batch.await(message, proof);
             } else {
-                plausibility.notProven(message, "too many announcements wait for their certificates");
+                validator.notProven(message, "too many announcements wait for their certificates");
             }
         }
         batch.arrived();
@@ -398,7 +398,7 @@ public final class Proofs {
             chains.await(proof.fingerprint(), chain -> {
                 waiting--;
                 if (chain.isEmpty()) {
-                    plausibility.notProven(
+                    validator.notProven(
                             message, "no node has sent its certificate. Check that streams to members can be opened");
                 } else {
                     complete.add(message.with(proof.fullForm(chain)));
@@ -424,7 +424,7 @@ public final class Proofs {
                 if (objections.get(i).isEmpty()) {
                     genuine.add(complete.get(i));
                 } else {
-                    plausibility.notProven(complete.get(i), objections.get(i));
+                    validator.notProven(complete.get(i), objections.get(i));
                 }
             }
             then.accept(genuine);

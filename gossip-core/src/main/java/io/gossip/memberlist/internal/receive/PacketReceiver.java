@@ -3,7 +3,7 @@ package io.gossip.memberlist.internal.receive;
 import io.gossip.memberlist.AdmissionConfig;
 import io.gossip.memberlist.MemberlistConfig;
 import io.gossip.memberlist.MemberlistMetrics;
-import io.gossip.memberlist.internal.delegate.Application;
+import io.gossip.memberlist.internal.delegate.DelegateInvoker;
 import io.gossip.memberlist.internal.link.MissingKeys;
 import io.gossip.memberlist.internal.link.PacketKeys;
 import io.gossip.memberlist.internal.link.PacketSender;
@@ -11,9 +11,9 @@ import io.gossip.memberlist.internal.link.PendingAcks;
 import io.gossip.memberlist.internal.probe.IndirectPings;
 import io.gossip.memberlist.internal.proof.Proofs;
 import io.gossip.memberlist.internal.report.BadInput;
-import io.gossip.memberlist.internal.swim.Corrections;
 import io.gossip.memberlist.internal.swim.Intake;
 import io.gossip.memberlist.internal.swim.OwnState;
+import io.gossip.memberlist.internal.swim.RefutationRepeater;
 import io.gossip.memberlist.internal.table.MemberTable;
 import io.gossip.memberlist.internal.table.PortMask;
 import io.gossip.runtime.Printable;
@@ -65,8 +65,8 @@ public final class PacketReceiver implements PacketFraming.Sink {
     private final @Nullable MissingKeys missingKeys;
     private final @Nullable PacketKeys packetKeys;
     private final PacketSender sender;
-    private final Corrections corrections;
-    private final Application application;
+    private final RefutationRepeater corrections;
+    private final DelegateInvoker application;
     private final BadInput badInput;
     private final MemberlistMetrics metrics;
     private InetSocketAddress source = new InetSocketAddress(0);
@@ -93,8 +93,8 @@ public final class PacketReceiver implements PacketFraming.Sink {
             @Nullable MissingKeys missingKeys,
             @Nullable PacketKeys packetKeys,
             PacketSender sender,
-            Corrections corrections,
-            Application application,
+            RefutationRepeater corrections,
+            DelegateInvoker application,
             BadInput badInput,
             MemberlistMetrics metrics) {
         this.admission = config.admission();

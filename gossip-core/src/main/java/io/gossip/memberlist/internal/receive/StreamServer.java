@@ -3,7 +3,7 @@ package io.gossip.memberlist.internal.receive;
 import io.gossip.memberlist.MemberlistMetrics;
 import io.gossip.memberlist.StreamConfig;
 import io.gossip.memberlist.internal.content.ContentServer;
-import io.gossip.memberlist.internal.delegate.Application;
+import io.gossip.memberlist.internal.delegate.DelegateInvoker;
 import io.gossip.memberlist.internal.join.AntiEntropy;
 import io.gossip.memberlist.internal.link.SecureStreams;
 import io.gossip.memberlist.internal.link.StreamClient;
@@ -62,7 +62,7 @@ public final class StreamServer {
     private final SecureStreams streams;
     private final AntiEntropy antiEntropy;
     private final ContentServer content;
-    private final Application application;
+    private final DelegateInvoker application;
     private final BadInput badInput;
     private final MemberlistMetrics metrics;
     private final HeldStreams heldStreams;
@@ -83,7 +83,7 @@ public final class StreamServer {
             SecureStreams streams,
             AntiEntropy antiEntropy,
             ContentServer content,
-            Application application,
+            DelegateInvoker application,
             BadInput badInput,
             MemberlistMetrics metrics) {
         this.answersTo = answersTo;

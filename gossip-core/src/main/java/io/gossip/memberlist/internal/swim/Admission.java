@@ -1,6 +1,6 @@
 package io.gossip.memberlist.internal.swim;
 
-import io.gossip.memberlist.internal.delegate.Application;
+import io.gossip.memberlist.internal.delegate.DelegateInvoker;
 import io.gossip.memberlist.internal.table.MemberEntry;
 import io.gossip.memberlist.internal.table.MemberTable;
 import io.gossip.wire.Message.Alive;
@@ -22,14 +22,14 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Admission {
 
-    private final Application application;
+    private final DelegateInvoker application;
     private final MemberTable table;
     private final String selfName;
 
     /** Open questions by node name. */
     private final Map<String, Decision> open = new HashMap<>();
 
-    public Admission(Application application, MemberTable table, String selfName) {
+    public Admission(DelegateInvoker application, MemberTable table, String selfName) {
         this.application = application;
         this.table = table;
         this.selfName = selfName;

@@ -20,7 +20,7 @@ import java.util.function.BooleanSupplier;
 /**
  * Takes in what other nodes say about members, by gossip or in their states. Messages about this node go to {@link OwnState}, and all others
  * to {@link Membership}. An announcement may first have to wait for its {@linkplain Proofs proof}, for the {@linkplain Admission consent} of the
- * application, or until its node has {@linkplain Hearsay answered}.
+ * application, or until its node has {@linkplain StateReconciler answered}.
  */
 public final class Intake {
 
@@ -34,8 +34,8 @@ public final class Intake {
     private final PortMask ports;
     private final Proofs proofs;
     private final Admission admission;
-    private final Hearsay hearsay;
-    private final Claims claims;
+    private final StateReconciler reconciler;
+    private final NameClaims claims;
     private final BooleanSupplier outOfDate;
     private int waitingMerges;
 
@@ -52,8 +52,8 @@ public final class Intake {
             PortMask ports,
             Proofs proofs,
             Admission admission,
-            Hearsay hearsay,
-            Claims claims,
+            StateReconciler reconciler,
+            NameClaims claims,
             BooleanSupplier outOfDate) {
         this.config = config;
         this.table = table;
@@ -62,7 +62,7 @@ public final class Intake {
         this.ports = ports;
         this.proofs = proofs;
         this.admission = admission;
-        this.hearsay = hearsay;
+        this.reconciler = reconciler;
         this.claims = claims;
         this.outOfDate = outOfDate;
     }
@@ -111,9 +111,9 @@ public final class Intake {
         merge(remote, new Merge(false, Origin.COMMON_KNOWLEDGE, done));
     }
 
-    /** Like {@link #merge}, but checks the members that only one of the two nodes lists ({@link Hearsay}). */
+    /** Like {@link #merge}, but checks the members that only one of the two nodes lists ({@link StateReconciler}). */
     public void mergeChecked(List<PushPullNode> remote, Runnable done) {
-        hearsay.askMissing(remote, membership::suspectForgotten);
+        reconciler.askMissing(remote, membership::suspectForgotten);
         merge(remote, new Merge(true, Origin.NEWS, done));
     }
 
@@ -127,7 +127,7 @@ public final class Intake {
 
     private void gossiped(Alive message) {
         if (outOfDate.getAsBoolean()) {
-            hearsay.check(message, this::accept, NOTHING);
+            reconciler.check(message, this::accept, NOTHING);
         } else {
             accept(message);
         }
@@ -253,7 +253,7 @@ public final class Intake {
             if (checked) {
                 askIfAmbiguous(alive);
                 openParts++;
-                hearsay.check(alive, Intake.this::accept, this::partEnded);
+                reconciler.check(alive, Intake.this::accept, this::partEnded);
             } else {
                 accept(alive, origin);
             }

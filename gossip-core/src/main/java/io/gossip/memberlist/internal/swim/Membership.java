@@ -5,12 +5,12 @@ import io.gossip.memberlist.Inspection;
 import io.gossip.memberlist.MemberlistConfig;
 import io.gossip.memberlist.MemberlistMetrics;
 import io.gossip.memberlist.Refinement;
-import io.gossip.memberlist.internal.delegate.Application;
+import io.gossip.memberlist.internal.delegate.DelegateInvoker;
 import io.gossip.memberlist.internal.delegate.MemberChange.Kind;
 import io.gossip.memberlist.internal.proof.Proofs;
 import io.gossip.memberlist.internal.table.MemberEntry;
 import io.gossip.memberlist.internal.table.MemberTable;
-import io.gossip.memberlist.internal.table.Plausibility;
+import io.gossip.memberlist.internal.table.MessageValidator;
 import io.gossip.memberlist.internal.table.Suspicion;
 import io.gossip.runtime.EventLoop;
 import io.gossip.runtime.LogLimiter;
@@ -69,7 +69,7 @@ public final class Membership {
         NEWS,
         /** The first state of a large cluster, which the other members know already. The message is not forwarded. */
         COMMON_KNOWLEDGE,
-        /** A node that has won its {@linkplain Claims claim} to a name. */
+        /** A node that has won its {@linkplain NameClaims claim} to a name. */
         SUCCESSOR
     }
 
@@ -77,11 +77,11 @@ public final class Membership {
     private final EventLoop loop;
     private final MemberTable table;
     private final BroadcastQueue broadcasts;
-    private final Application application;
-    private final Plausibility plausibility;
+    private final DelegateInvoker application;
+    private final MessageValidator validator;
     private final Admission admission;
-    private final Claims claims;
-    private final SecondOpinion secondOpinion;
+    private final NameClaims claims;
+    private final DeathConfirmation deathConfirmation;
     private final Proofs proofs;
     private final MemberlistMetrics metrics;
     private final LogLimiter limiter;
@@ -91,11 +91,11 @@ public final class Membership {
             EventLoop loop,
             MemberTable table,
             BroadcastQueue broadcasts,
-            Application application,
-            Plausibility plausibility,
+            DelegateInvoker application,
+            MessageValidator validator,
             Admission admission,
-            Claims claims,
-            SecondOpinion secondOpinion,
+            NameClaims claims,
+            DeathConfirmation deathConfirmation,
             Proofs proofs,
             MemberlistMetrics metrics) {
         this.config = config;
@@ -103,10 +103,10 @@ public final class Membership {
         this.table = table;
         this.broadcasts = broadcasts;
         this.application = application;
-        this.plausibility = plausibility;
+        this.validator = validator;
         this.admission = admission;
         this.claims = claims;
-        this.secondOpinion = secondOpinion;
+        this.deathConfirmation = deathConfirmation;
         this.proofs = proofs;
         this.metrics = metrics;
         this.limiter = new LogLimiter(loop);
@@ -115,7 +115,7 @@ public final class Membership {
     /** Accepts alive messages without forwarding them; ignores those of nodes that are already known. */
     public void introduce(Iterable<Alive> announcements) {
         for (Alive message : announcements) {
-            if (table.get(message.node()) == null && plausibility.mayEnter(message)) {
+            if (table.get(message.node()) == null && validator.mayEnter(message)) {
                 MemberEntry entry = add(message);
                 entry.incarnation(message.incarnation());
                 table.changeState(entry, NodeState.ALIVE, loop.nanoTime());
@@ -133,16 +133,16 @@ public final class Membership {
         boolean secret = origin == Origin.THIS_NODE_IN_SECRET;
         boolean own = secret || origin == Origin.THIS_NODE;
         MemberEntry entry = table.get(message.node());
-        if (!plausibility.versionsMakeSense(message) || (entry != null && !own && !entry.isNews(message))) {
+        if (!validator.versionsMakeSense(message) || (entry != null && !own && !entry.isNews(message))) {
             return; // nearly all of gossip and of a push/pull
         }
         boolean moved = entry != null && !entry.address().equals(message.address());
         // The known address is equal, and has its socket address cached.
         Address address = entry == null || moved ? message.address() : entry.address();
-        if ((!own && table.isOwnAddress(address)) || ((entry == null || moved) && !plausibility.isAllowed(message))) {
+        if ((!own && table.isOwnAddress(address)) || ((entry == null || moved) && !validator.isAllowed(message))) {
             return;
         }
-        if (entry == null ? !plausibility.mayEnter(message) : !plausibility.isCredible(message.incarnation(), entry)) {
+        if (entry == null ? !validator.mayEnter(message) : !validator.isCredible(message.incarnation(), entry)) {
             return;
         }
         if (entry == null) {
@@ -265,7 +265,7 @@ public final class Membership {
      */
     private void suspect(Suspect message, String reporter) {
         MemberEntry entry = table.get(message.node());
-        if (entry == null || !plausibility.concerns(message.incarnation(), entry)) {
+        if (entry == null || !validator.concerns(message.incarnation(), entry)) {
             return;
         }
         Suspicion running = entry.suspicion();
@@ -299,7 +299,7 @@ public final class Membership {
     /** Applies a dead message (section 7.5). */
     public void dead(Dead message) {
         MemberEntry entry = table.get(message.node());
-        if (entry == null || !plausibility.concerns(message.incarnation(), entry)) {
+        if (entry == null || !validator.concerns(message.incarnation(), entry)) {
             return;
         }
         if (entry.isGone()) {
@@ -398,8 +398,8 @@ public final class Membership {
                 expected,
                 Suspicion.shortestNanos(config, nodes),
                 Suspicion.longestNanos(config, nodes),
-                secondOpinion.askedBeforeNanos(),
-                () -> secondOpinion.ask(entry, from),
+                deathConfirmation.askedBeforeNanos(),
+                () -> deathConfirmation.ask(entry, from),
                 () -> suspicionExpired(entry));
     }
 

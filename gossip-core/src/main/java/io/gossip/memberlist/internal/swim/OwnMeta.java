@@ -2,7 +2,7 @@ package io.gossip.memberlist.internal.swim;
 
 import io.gossip.memberlist.MemberlistConfig;
 import io.gossip.memberlist.MemberlistNode;
-import io.gossip.memberlist.internal.delegate.Application;
+import io.gossip.memberlist.internal.delegate.DelegateInvoker;
 import io.gossip.memberlist.internal.link.PacketSender;
 import io.gossip.memberlist.internal.proof.Proofs;
 import io.gossip.runtime.ConfigurationException;
@@ -18,12 +18,12 @@ public final class OwnMeta {
 
     private final MemberlistConfig config;
     private final Address address;
-    private final Application application;
+    private final DelegateInvoker application;
     private final PacketSender sender;
     private final Proofs proofs;
 
     public OwnMeta(
-            MemberlistConfig config, Address address, Application application, PacketSender sender, Proofs proofs) {
+            MemberlistConfig config, Address address, DelegateInvoker application, PacketSender sender, Proofs proofs) {
         this.config = config;
         this.address = address;
         this.application = application;

@@ -11,7 +11,7 @@ import io.gossip.memberlist.internal.spread.DirectSender;
 import io.gossip.memberlist.internal.swim.Membership.Origin;
 import io.gossip.memberlist.internal.table.MemberEntry;
 import io.gossip.memberlist.internal.table.MemberTable;
-import io.gossip.memberlist.internal.table.Plausibility;
+import io.gossip.memberlist.internal.table.MessageValidator;
 import io.gossip.runtime.LogLimiter;
 import io.gossip.runtime.Printable;
 import io.gossip.wire.Address;
@@ -44,8 +44,8 @@ public final class OwnState {
     private final MemberlistConfig config;
     private final MemberTable table;
     private final Membership membership;
-    private final Plausibility plausibility;
-    private final Claims claims;
+    private final MessageValidator validator;
+    private final NameClaims claims;
     private final Proofs proofs;
     private final LocalHealth health;
     private final DirectSender direct;
@@ -75,8 +75,8 @@ public final class OwnState {
             MemberlistConfig config,
             MemberTable table,
             Membership membership,
-            Plausibility plausibility,
-            Claims claims,
+            MessageValidator validator,
+            NameClaims claims,
             Proofs proofs,
             LocalHealth health,
             DirectSender direct,
@@ -88,7 +88,7 @@ public final class OwnState {
         this.config = config;
         this.table = table;
         this.membership = membership;
-        this.plausibility = plausibility;
+        this.validator = validator;
         this.claims = claims;
         this.proofs = proofs;
         this.health = health;
@@ -197,13 +197,13 @@ public final class OwnState {
 
     /** Refutes an alive message about this node if it differs from the node's own, as one of its earlier run may. */
     void heard(Alive message) {
-        if (leaving || nameless || !plausibility.versionsMakeSense(message)) {
+        if (leaving || nameless || !validator.versionsMakeSense(message)) {
             return;
         }
         MemberEntry self = table.self();
         boolean moved = !self.address().equals(message.address());
-        if ((moved && (formerAddresses.contains(message.address()) || !plausibility.isAllowed(message)))
-                || !plausibility.isCredible(message.incarnation(), self)) {
+        if ((moved && (formerAddresses.contains(message.address()) || !validator.isAllowed(message)))
+                || !validator.isCredible(message.incarnation(), self)) {
             return;
         }
         if (moved) {
@@ -218,7 +218,7 @@ public final class OwnState {
 
     /** Refutes the claim that this node is suspect or dead, unless the claim is outdated or the node has left. */
     void accused(long accused) {
-        if (plausibility.concerns(accused, table.self()) && !leaving) {
+        if (validator.concerns(accused, table.self()) && !leaving) {
             refute(accused);
         }
     }

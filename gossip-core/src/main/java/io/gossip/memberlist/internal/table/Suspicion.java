@@ -19,7 +19,7 @@ import java.util.List;
  *
  * <p>If no other node can confirm, the timeout is {@code min} from the start. Protocol reference, section 9.
  *
- * <p>A member is always asked before the end ({@code SecondOpinion}): a confirmation that arrives late does not end the
+ * <p>A member is always asked before the end ({@code DeathConfirmation}): a confirmation that arrives late does not end the
  * timeout before there was time for an answer.
  *
  * <p>The expected number of confirmations depends on the live nodes, and not on all known nodes as in memberlist. If

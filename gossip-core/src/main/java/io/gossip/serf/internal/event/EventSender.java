@@ -7,7 +7,7 @@ import io.gossip.runtime.LogLimiter;
 import io.gossip.runtime.Timer;
 import io.gossip.runtime.internal.Tasks;
 import io.gossip.serf.SerfConfig;
-import io.gossip.serf.internal.member.Audience;
+import io.gossip.serf.internal.member.DirectRecipients;
 import io.gossip.serf.internal.member.Members;
 import io.gossip.serf.internal.message.Batch;
 import io.gossip.serf.internal.message.BatchReceipt;
@@ -57,7 +57,7 @@ public final class EventSender {
     private final Runnable onRoom;
     private final int overhead;
     private final CatchUp catchUp;
-    private final Audience audience;
+    private final DirectRecipients recipients;
     private final MemberlistLayer memberlist;
 
     private final Map<Long, Delivery> inFlight = new LinkedHashMap<>();
@@ -81,7 +81,7 @@ public final class EventSender {
             SerfConfig config,
             EventLoop loop,
             Members members,
-            Audience audience,
+            DirectRecipients recipients,
             MemberlistLayer memberlist,
             LogLimiter limiter,
             int firstNumber,
@@ -92,7 +92,7 @@ public final class EventSender {
         this.members = members;
         this.intervalNanos = config.memberlist().gossip().interval().toNanos();
         this.longestLead = (long) config.eventBuffer() * UserEvents.LONGER / 4;
-        this.audience = audience;
+        this.recipients = recipients;
         this.memberlist = memberlist;
         this.onRoom = onRoom;
         this.overhead = Batch.overhead(selfName);
@@ -127,7 +127,7 @@ public final class EventSender {
      * @param finished receives null when all live members that read batches have it; or why one does not have it
      */
     void add(long time, Bytes message, Consumer<@Nullable String> finished) {
-        memberlist.direct().sendToEach(audience.agents(), message);
+        memberlist.direct().sendToEach(recipients.agents(), message);
         int room = memberlist.longestMessage() - overhead;
         int length = Batch.length(message);
         if (length > room) {
@@ -267,7 +267,7 @@ public final class EventSender {
 
     private Set<String> namesOfReaders() {
         Set<String> names = new HashSet<>();
-        names.addAll(audience.readers());
+        names.addAll(recipients.readers());
         return names;
     }
 }

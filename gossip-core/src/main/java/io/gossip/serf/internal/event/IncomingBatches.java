@@ -5,7 +5,7 @@ import io.gossip.runtime.EventLoop;
 import io.gossip.runtime.Timer;
 import io.gossip.runtime.internal.Tasks;
 import io.gossip.serf.internal.listener.MessageListeners;
-import io.gossip.serf.internal.member.Audience;
+import io.gossip.serf.internal.member.DirectRecipients;
 import io.gossip.serf.internal.member.MemberRow;
 import io.gossip.serf.internal.member.Members;
 import io.gossip.serf.internal.message.Batch;
@@ -45,7 +45,7 @@ public final class IncomingBatches {
     private final UserEvents events;
     private final BooleanSupplier busy;
     private final Members members;
-    private final Audience audience;
+    private final DirectRecipients recipients;
     private final DirectSender direct;
     private final Broadcasts gossip;
 
@@ -61,14 +61,14 @@ public final class IncomingBatches {
             UserEvents events,
             BooleanSupplier busy,
             Members members,
-            Audience audience,
+            DirectRecipients recipients,
             DirectSender direct,
             Broadcasts gossip) {
         this.loop = loop;
         this.events = events;
         this.busy = busy;
         this.members = members;
-        this.audience = audience;
+        this.recipients = recipients;
         this.direct = direct;
         this.gossip = gossip;
     }
@@ -99,7 +99,7 @@ public final class IncomingBatches {
 
     /** Whether to take an event that arrives alone. Without gossip it was relayed, and its author repeats it until it is confirmed. */
     public boolean takesSingleEvent() {
-        return !isBusy() || audience.needsGossip();
+        return !isBusy() || recipients.needsGossip();
     }
 
     public void close() {
@@ -121,7 +121,7 @@ public final class IncomingBatches {
     }
 
     private void deliver() {
-        boolean forward = audience.needsGossip();
+        boolean forward = recipients.needsGossip();
         while (!waiting.isEmpty()) {
             Waiting first = waiting.values().iterator().next();
             while (!first.events.isEmpty()) {

@@ -3,7 +3,7 @@ package io.gossip.serf.internal.event;
 import io.gossip.memberlist.internal.MemberlistLayer;
 import io.gossip.runtime.EventLoop;
 import io.gossip.serf.internal.listener.MessageListeners;
-import io.gossip.serf.internal.member.Audience;
+import io.gossip.serf.internal.member.DirectRecipients;
 import io.gossip.serf.internal.message.Broadcasts;
 import io.gossip.serf.internal.message.UserEventMessage;
 import io.gossip.wire.Bytes;
@@ -59,7 +59,7 @@ public final class OutgoingEvents {
     private final UserEvents events;
     private final BooleanSupplier busy;
     private final MemberlistLayer memberlist;
-    private final Audience audience;
+    private final DirectRecipients recipients;
     private final EventSender direct;
     private final Broadcasts gossip;
     private final int most;
@@ -78,7 +78,7 @@ public final class OutgoingEvents {
             UserEvents events,
             BooleanSupplier busy,
             MemberlistLayer memberlist,
-            Audience audience,
+            DirectRecipients recipients,
             EventSender direct,
             Broadcasts gossip,
             int most) {
@@ -86,7 +86,7 @@ public final class OutgoingEvents {
         this.events = events;
         this.busy = busy;
         this.memberlist = memberlist;
-        this.audience = audience;
+        this.recipients = recipients;
         this.direct = direct;
         this.gossip = gossip;
         this.most = most;
@@ -118,8 +118,8 @@ public final class OutgoingEvents {
         if (waiting.isEmpty() || pausing) {
             return;
         }
-        boolean directly = audience.isDirect();
-        boolean byGossip = audience.needsGossip();
+        boolean directly = recipients.isDirect();
+        boolean byGossip = recipients.needsGossip();
         while (!waiting.isEmpty() && !pausing) {
             if (busy.getAsBoolean()) {
                 pausing = true;

@@ -28,7 +28,7 @@ public final class Announcer {
     private final Members members;
     private final MemberLifecycle lifecycle;
     private final Broadcasts broadcasts;
-    private final OwnNews ownNews;
+    private final DirectAnnouncer directAnnouncer;
 
     public Announcer(
             EventLoop loop,
@@ -37,7 +37,7 @@ public final class Announcer {
             Members members,
             MemberLifecycle lifecycle,
             Broadcasts broadcasts,
-            OwnNews ownNews) {
+            DirectAnnouncer directAnnouncer) {
         this.selfName = config.memberlist().name();
         this.loop = loop;
         this.timeoutNanos = config.broadcastTimeout().toNanos();
@@ -47,7 +47,7 @@ public final class Announcer {
         this.members = members;
         this.lifecycle = lifecycle;
         this.broadcasts = broadcasts;
-        this.ownNews = ownNews;
+        this.directAnnouncer = directAnnouncer;
     }
 
     /** Announces that this node has joined, or refutes that it leaves. */
@@ -95,7 +95,7 @@ public final class Announcer {
                     timeoutNanos,
                     () -> log.warn("Timed out announcing that {} leaves; some members may not know it yet", name));
             if (directly) {
-                ownNews.leave(message, knownToAll -> {
+                directAnnouncer.leave(message, knownToAll -> {
                     if (knownToAll) {
                         wait.limit(confirmedNanos, () -> {});
                     }

@@ -62,7 +62,7 @@ public record PushPullState(
     private static final FieldNames ORIGIN_FIELDS = FieldNames.inDeclarationOrder("Cluster", "Node", "Addr", "Seconds");
 
     /**
-     * What {@code Mergers} needs to know about the sender.
+     * What {@code MergeDetector} needs to know about the sender.
      *
      * @param cluster number of its cluster
      * @param node its name

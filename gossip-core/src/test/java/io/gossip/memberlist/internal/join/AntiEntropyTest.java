@@ -13,8 +13,8 @@ import io.gossip.memberlist.Peer;
 import io.gossip.memberlist.Refinement;
 import io.gossip.memberlist.Rig;
 import io.gossip.memberlist.Say;
-import io.gossip.memberlist.internal.delegate.Application;
 import io.gossip.memberlist.internal.delegate.DelegateCalls;
+import io.gossip.memberlist.internal.delegate.DelegateInvoker;
 import io.gossip.memberlist.internal.table.PushPullInterval;
 import io.gossip.testing.RecordedLog;
 import io.gossip.wire.Bytes;
@@ -183,7 +183,7 @@ class AntiEntropyTest {
             rig.intake.alive(alive("c", 1, foreign));
             return true;
         };
-        Application application = new Application(
+        DelegateInvoker application = new DelegateInvoker(
                 () -> rig.application.delegate().withMerge(slow),
                 MemberlistNode.NOBODY,
                 node -> {},
@@ -199,7 +199,7 @@ class AntiEntropyTest {
                 rig.intake,
                 rig.own,
                 rig.parts.proofs,
-                rig.parts.hearsay,
+                rig.parts.reconciler,
                 rig.parts.absence,
                 application,
                 rig.streamClient,

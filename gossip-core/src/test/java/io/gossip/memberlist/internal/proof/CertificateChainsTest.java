@@ -12,7 +12,7 @@ import io.gossip.memberlist.internal.content.ContentServer;
 import io.gossip.memberlist.internal.content.Downloads;
 import io.gossip.memberlist.internal.content.Pages;
 import io.gossip.memberlist.internal.proof.FakeIdentities.Chained;
-import io.gossip.memberlist.internal.table.Plausibility;
+import io.gossip.memberlist.internal.table.MessageValidator;
 import io.gossip.wire.Bytes;
 import io.gossip.wire.Message;
 import io.gossip.wire.Message.Alive;
@@ -36,10 +36,10 @@ class CertificateChainsTest {
     private final Rig rig = new Rig();
     private final CertificateChains chains =
             new CertificateChains(rig.config, rig.loop, rig.table, () -> rig.streamClient);
-    private final Plausibility plausibility = new Plausibility(rig.config.admission(), rig.table, rig.badInput);
+    private final MessageValidator validator = new MessageValidator(rig.config.admission(), rig.table, rig.badInput);
     private final Chained identities = new Chained(chain(0, 400, 400), true);
     private final Proofs proofs =
-            new Proofs(rig.config, identities, rig.codec, rig.table, chains, rig.sender, plausibility, rig.warnings);
+            new Proofs(rig.config, identities, rig.codec, rig.table, chains, rig.sender, validator, rig.warnings);
 
     @Test
     void chainsOfMembersAreKeptAndOthersForgotten() {

@@ -137,7 +137,7 @@ class PacketReceiverTest {
         assertThat(b.heard(Alive.class)).hasSize(1);
     }
 
-    /** It asks before its verdict ({@code SecondOpinion}). */
+    /** It asks before its verdict ({@code DeathConfirmation}). */
     @Test
     void accusationBeforeAPingIsAnsweredByNodesThatKnowBetter() {
         rig.peer("c");

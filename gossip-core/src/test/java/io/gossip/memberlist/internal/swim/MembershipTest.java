@@ -16,7 +16,7 @@ import io.gossip.memberlist.Refinement;
 import io.gossip.memberlist.Rig;
 import io.gossip.memberlist.Say;
 import io.gossip.memberlist.internal.table.MemberEntry;
-import io.gossip.memberlist.internal.table.Plausibility;
+import io.gossip.memberlist.internal.table.MessageValidator;
 import io.gossip.testing.RecordedLog;
 import io.gossip.wire.Address;
 import io.gossip.wire.Bytes;
@@ -1186,7 +1186,7 @@ class MembershipTest {
     @Nested
     class WhenAnIncarnationIsAbsurdlyFarAhead {
 
-        private static final long ABSURD = Plausibility.RESERVE_FROM + 1;
+        private static final long ABSURD = MessageValidator.RESERVE_FROM + 1;
 
         @Test
         void noAccusationDrivesANodeToItsLastIncarnation() {
@@ -1212,7 +1212,7 @@ class MembershipTest {
         void unknownNodeIsNotAddedWithItBecauseItCouldNeverRefuteIt() {
             rig.intake.alive(alive("c", ABSURD, "forged"));
             assertThat(rig.table.get("c")).isNull();
-            rig.intake.alive(alive("c", Plausibility.RESERVE_FROM));
+            rig.intake.alive(alive("c", MessageValidator.RESERVE_FROM));
             assertThat(rig.state("c")).isEqualTo(NodeState.ALIVE);
         }
 
@@ -1280,8 +1280,8 @@ class MembershipTest {
         private static Stream<Arguments> news() {
             return Stream.of(
                     arguments("incarnation 0", alive("c", 0)),
-                    arguments("an incarnation out of reach", alive("c", Plausibility.RESERVE_FROM + 1)),
-                    arguments("the same of a member", alive("b", Plausibility.RESERVE_FROM + 1)),
+                    arguments("an incarnation out of reach", alive("c", MessageValidator.RESERVE_FROM + 1)),
+                    arguments("the same of a member", alive("b", MessageValidator.RESERVE_FROM + 1)),
                     arguments("versions", alive("c", 1, new Versions(3, 2, 2, 0, 0, 0))),
                     arguments("another network", alive("b", 2, ELSEWHERE)),
                     arguments("one member too many", alive("d", 1)));

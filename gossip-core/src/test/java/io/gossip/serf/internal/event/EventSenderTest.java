@@ -8,7 +8,7 @@ import io.gossip.memberlist.MemberlistConfig;
 import io.gossip.serf.Serf;
 import io.gossip.serf.SerfConfig;
 import io.gossip.serf.VirtualCluster;
-import io.gossip.serf.internal.member.Audience;
+import io.gossip.serf.internal.member.DirectRecipients;
 import io.gossip.serf.internal.member.LifecycleRig;
 import io.gossip.serf.internal.message.Batch;
 import io.gossip.serf.internal.message.UserEventMessage;
@@ -344,12 +344,12 @@ class EventSenderTest {
     @Test
     void replacesGossipOnlyIfAllMembersReadBatches() {
         LifecycleRig rig = new LifecycleRig();
-        Audience audience = new Audience(rig.config, rig.members);
-        assertThat(audience.needsGossip()).isFalse();
+        DirectRecipients recipients = new DirectRecipients(rig.config, rig.members);
+        assertThat(recipients.needsGossip()).isFalse();
         rig.join("go"); // announces Go's versions
-        assertThat(audience.needsGossip()).isTrue();
+        assertThat(recipients.needsGossip()).isTrue();
         rig.gone("go");
-        assertThat(audience.needsGossip()).isFalse();
+        assertThat(recipients.needsGossip()).isFalse();
     }
 
     private void start(int size) {

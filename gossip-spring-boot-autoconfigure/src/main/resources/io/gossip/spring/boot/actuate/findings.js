@@ -11,7 +11,7 @@ const COMPARE_CERTIFICATES = "Compare gossip.ssl.bundle: all nodes need a valid 
 const WITHOUT_UDP = "Lost packets, or a firewall at either end that drops UDP. "
   + "While that lasts, callers may miss a new instance for a minute or more, and keep avoiding one that has recovered.";
 const OPEN_UDP = "Open the gossip port for UDP in both directions.";
-const MERGED = "Two clusters that did not know each other have merged"; // how the warning of serf/Mergers begins
+const MERGED = "Two clusters that did not know each other have merged"; // how the warning of MergeDetector begins
 const OTHER_LABEL = /^Dropped input from \S+: (no label|the label of another cluster):/; // followed by text that any sender can choose
 const TCP_ALONE = " answers over TCP but not over UDP"; // in the warning of memberlist's Probe, which repeats it every ten minutes
 

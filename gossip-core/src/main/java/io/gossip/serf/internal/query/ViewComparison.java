@@ -36,7 +36,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Each member is asked directly, so a question costs two packets and no gossip. Go nodes are not asked, because they cannot answer. Clocks need
  * not agree: members tell how long ago they learned something, not when.
  */
-public final class Views {
+public final class ViewComparison {
 
     /** Asks a member how it sees the cluster. The payload is the name of a member that there is news about, or empty. */
     static final String QUERY = Queries.INTERNAL + "view";
@@ -96,7 +96,7 @@ public final class Views {
      * @param health the local health score
      * @param measures whether to measure how long news takes
      */
-    public Views(
+    public ViewComparison(
             SerfConfig config,
             EventLoop loop,
             Members members,

@@ -19,7 +19,7 @@ import java.net.InetAddress;
  * <p>Go nodes believe a forged accusation at the highest incarnation for about a minute. If the victim is a Go node, it
  * adopts the huge incarnation. Java nodes that have forgotten the victim then do not accept it again until it restarts.
  */
-public final class Plausibility {
+public final class MessageValidator {
 
     /** Above this incarnation, steps have to be small. */
     public static final long RESERVE_FROM = Message.MAX_UINT32 - (1L << 28);
@@ -31,7 +31,7 @@ public final class Plausibility {
     private final MemberTable table;
     private final BadInput badInput;
 
-    public Plausibility(AdmissionConfig config, MemberTable table, BadInput badInput) {
+    public MessageValidator(AdmissionConfig config, MemberTable table, BadInput badInput) {
         this.config = config;
         this.table = table;
         this.badInput = badInput;

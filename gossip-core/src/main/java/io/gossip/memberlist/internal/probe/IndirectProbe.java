@@ -26,7 +26,7 @@ import java.util.Set;
  *
  * <p>The helpers check a refusal before the cluster hears of it, which takes about 15 ms on a local network.
  */
-final class Inquiry {
+final class IndirectProbe {
 
     /** With three helpers, 93 members. Few probes are refused, and an overloaded process refuses none. */
     private static final int ROUNDS_AFTER_REFUSAL = 5;
@@ -55,7 +55,7 @@ final class Inquiry {
     private boolean ended;
 
     /** Creates an inquiry whose helpers forward the target's ack with the given number. */
-    Inquiry(Probe.Tools tools, MemberEntry target, long sequence) {
+    IndirectProbe(Probe.Tools tools, MemberEntry target, long sequence) {
         this.tools = tools;
         this.target = target;
         this.sequence = sequence;

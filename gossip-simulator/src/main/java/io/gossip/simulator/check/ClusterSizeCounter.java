@@ -8,7 +8,7 @@ import io.gossip.simulator.internal.Pods;
 import java.time.Duration;
 
 /** Counts how a cluster of pods grows and shrinks, so that a sweep can demand the situations in which few members are left to help. */
-final class Census implements SimulationListener {
+final class ClusterSizeCounter implements SimulationListener {
 
     private static final int FEW = 3;
     private static final int MANY = 100;
@@ -21,7 +21,7 @@ final class Census implements SimulationListener {
     private int endedAtOnce;
     private Duration lastEnd = Duration.ZERO;
 
-    Census(Simulation simulation, Checker checker) {
+    ClusterSizeCounter(Simulation simulation, Checker checker) {
         this.simulation = simulation;
         this.checker = checker;
     }

@@ -11,7 +11,7 @@ import java.util.HashMap;
 import java.util.Map;
 
 /** Counts for the {@link Coverage} what a process does; it has no rules. */
-final class Sightings extends Rules {
+final class CoverageCounter extends Rules {
 
     /** More tasks than wait for an application without problems. */
     private static final int MANY_TASKS = 50;
@@ -19,7 +19,7 @@ final class Sightings extends Rules {
     /** The names under which messages are counted. */
     private final Map<Class<?>, String> messages = new HashMap<>();
 
-    Sightings(Witness witness, Checker checker) {
+    CoverageCounter(ObservedNode witness, Checker checker) {
         super(witness, checker);
     }
 
@@ -44,7 +44,7 @@ final class Sightings extends Rules {
     }
 
     @Override
-    void sent(Mail mail) {
+    void sent(ObservedPacket mail) {
         countIf(mail.messages().size() == Compound.MAX_PARTS, "packet with 255 messages");
         countIf(mail.packet().bytes().length >= config().gossip().packetSize(), "full packet");
         for (Message message : mail.messages()) {
@@ -54,7 +54,7 @@ final class Sightings extends Rules {
 
     @Override
     void stepped(Step step) {
-        for (Mail mail : step.received()) {
+        for (ObservedPacket mail : step.received()) {
             countIf(mail.messages().size() == Compound.MAX_PARTS, "255 messages read");
             countIf(mail.rejected() > 0, "unreadable packet");
         }

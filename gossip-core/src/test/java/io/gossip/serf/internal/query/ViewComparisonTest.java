@@ -18,7 +18,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
-class ViewsTest {
+class ViewComparisonTest {
 
     private static final Duration MOST = Duration.ofSeconds(2);
 
@@ -98,8 +98,8 @@ class ViewsTest {
 
     @Test
     void anAnswerSurvivesItsEncoding() throws WireException {
-        Views.View view = new Views.View(-3, 5, 2, 0xFFFF_FFFFL, true, 70_000);
-        assertThat(Views.decode(Views.encode(view))).isEqualTo(view);
-        assertThatExceptionOfType(WireException.class).isThrownBy(() -> Views.decode(Bytes.EMPTY));
+        ViewComparison.View view = new ViewComparison.View(-3, 5, 2, 0xFFFF_FFFFL, true, 70_000);
+        assertThat(ViewComparison.decode(ViewComparison.encode(view))).isEqualTo(view);
+        assertThatExceptionOfType(WireException.class).isThrownBy(() -> ViewComparison.decode(Bytes.EMPTY));
     }
 }

@@ -37,7 +37,7 @@ import org.jspecify.annotations.Nullable;
  * Go calls them under the lock of the member table, where a slow one freezes the node. An ack never waits for the
  * delegate that supplies its payload: it carries the payload that the delegate supplied for the previous ping.
  */
-public final class Application {
+public final class DelegateInvoker {
 
     /** Approximate size of a node in memory in addition to its name and metadata. */
     private static final long NODE_BYTES = 256;
@@ -69,7 +69,7 @@ public final class Application {
      * @param onChange the part of this node that follows each change, after the application
      * @param badInput reports input that the application rejects
      */
-    public Application(
+    public DelegateInvoker(
             Supplier<CompositeDelegate> delegates,
             EventDelegate watcher,
             Consumer<Node> onChange,
@@ -193,8 +193,8 @@ public final class Application {
             then.accept(true);
             return;
         }
-        List<Node> snapshots = nodes.stream().map(Application::node).toList();
-        long bytes = snapshots.stream().mapToLong(Application::bytesOf).sum();
+        List<Node> snapshots = nodes.stream().map(DelegateInvoker::node).toList();
+        long bytes = snapshots.stream().mapToLong(DelegateInvoker::bytesOf).sum();
         if (!ask(
                 calls.ofFilters(),
                 new Question<>("The merge delegate", bytes, () -> filter.admit(snapshots), false),

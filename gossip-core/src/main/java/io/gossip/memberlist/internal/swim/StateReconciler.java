@@ -29,7 +29,7 @@ import java.util.function.Consumer;
  * such as a Go node, accepts an outdated state unchecked and gossips its entries. So it can still bring a departed
  * member back into the lists, where the member fails within seconds.
  */
-public final class Hearsay {
+public final class StateReconciler {
 
     /** The other node may not have heard yet of a member that this node has known for fewer probe intervals. */
     private static final int NEW_FOR_INTERVALS = 10;
@@ -37,13 +37,13 @@ public final class Hearsay {
     private final MemberlistConfig config;
     private final EventLoop loop;
     private final MemberTable table;
-    private final RollCall rollCall;
+    private final LivenessCheck livenessCheck;
 
-    public Hearsay(MemberlistConfig config, EventLoop loop, MemberTable table, RollCall rollCall) {
+    public StateReconciler(MemberlistConfig config, EventLoop loop, MemberTable table, LivenessCheck livenessCheck) {
         this.config = config;
         this.loop = loop;
         this.table = table;
-        this.rollCall = rollCall;
+        this.livenessCheck = livenessCheck;
     }
 
     /**
@@ -67,7 +67,7 @@ public final class Hearsay {
             done.run();
             return;
         }
-        rollCall.ask(announcement.node(), announcement.address(), answered -> {
+        livenessCheck.ask(announcement.node(), announcement.address(), answered -> {
             if (answered) {
                 accept.accept(announcement);
             }
@@ -101,7 +101,7 @@ public final class Hearsay {
                     && !member.isGone()
                     && !isNew
                     && !listed.contains(member.name)
-                    && !rollCall.isFull()) {
+                    && !livenessCheck.isFull()) {
                 ask(member, silent);
             }
         }
@@ -110,7 +110,7 @@ public final class Hearsay {
     private void ask(MemberEntry member, Consumer<MemberEntry> silent) {
         long incarnation = member.incarnation();
         Address address = member.address();
-        rollCall.ask(member.name, address, answered -> {
+        livenessCheck.ask(member.name, address, answered -> {
             if (!answered
                     && !member.isGone()
                     && member.incarnation() == incarnation

@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.Set;
 
 /** What all processes with the same name have announced, and whether they left, were suspected or declared dead. */
-final class Subject {
+final class NameHistory {
 
     /** What belongs to an incarnation. */
     record Announced(Address address, Bytes meta, Versions versions) {

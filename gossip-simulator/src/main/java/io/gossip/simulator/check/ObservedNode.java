@@ -19,18 +19,18 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** What the checker knows about a process: the sum of all events it has reported, and what it does in the current step. */
-final class Witness {
+final class ObservedNode {
 
     private final Life life;
     private final PacketFraming framing;
     private final Map<String, Belief> beliefs = new LinkedHashMap<>();
-    private final List<Mail> received = new ArrayList<>(1);
+    private final List<ObservedPacket> received = new ArrayList<>(1);
     private final List<Message> heard = new ArrayList<>();
     private final List<ReportedChange> changes = new ArrayList<>();
     private @Nullable Inspection last;
     private long rejectedInputs;
 
-    Witness(Life life) {
+    ObservedNode(Life life) {
         this.life = life;
         this.framing = new PacketFraming(
                 life.config().framing(),
@@ -63,7 +63,7 @@ final class Witness {
     }
 
     /** The packets it reads in this step. */
-    List<Mail> received() {
+    List<ObservedPacket> received() {
         return received;
     }
 
@@ -85,7 +85,7 @@ final class Witness {
         return hears(message -> message instanceof Dead dead && dead.node().equals(name));
     }
 
-    Mail open(Packet packet) {
+    ObservedPacket open(Packet packet) {
         List<Message> messages = new ArrayList<>();
         int[] rejected = new int[1];
         framing.open(ByteBuffer.wrap(packet.bytes()), new PacketFraming.Sink() {
@@ -99,12 +99,12 @@ final class Witness {
                 rejected[0]++;
             }
         });
-        return new Mail(this, packet, messages, rejected[0]);
+        return new ObservedPacket(this, packet, messages, rejected[0]);
     }
 
     /** A node ignores everything after a ping for another node, which had its address before. */
     void read(Packet packet) {
-        Mail mail = open(packet);
+        ObservedPacket mail = open(packet);
         List<Message> messages = mail.messages();
         for (int i = 0; i < messages.size(); i++) {
             if (messages.get(i) instanceof Ping ping
@@ -113,7 +113,7 @@ final class Witness {
                 messages = messages.subList(0, i + 1);
             }
         }
-        received.add(new Mail(this, packet, messages, mail.rejected()));
+        received.add(new ObservedPacket(this, packet, messages, mail.rejected()));
         heard.addAll(messages);
     }
 

@@ -16,7 +16,7 @@ import java.util.List;
  * a node that missed it would declare a member dead that all others know to be alive.
  *
  * <p>The request is a packet with the suspicion followed by a ping, which is not used otherwise. A node that knows
- * better sends a correction in addition to its ack ({@link Corrections}); for a Go node it is an update and a ping.
+ * better sends a correction in addition to its ack ({@link RefutationRepeater}); for a Go node it is an update and a ping.
  *
  * <p>The node that raised the suspicion asks the suspect itself, which may have been cut off for a moment and not know
  * that it is accused. All others ask a random member: otherwise they would all contact an overloaded member at the same
@@ -28,7 +28,7 @@ import java.util.List;
  *
  * <p>The price of the question is that a member is declared dead up to half a second later.
  */
-public final class SecondOpinion {
+public final class DeathConfirmation {
 
     private final MemberlistConfig config;
     private final MemberTable table;
@@ -36,7 +36,7 @@ public final class SecondOpinion {
     private final PendingAcks pendingAcks;
     private final PacketSender sender;
 
-    public SecondOpinion(
+    public DeathConfirmation(
             MemberlistConfig config,
             MemberTable table,
             LocalHealth health,

@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Tags in which nothing but the hash of an attachment has changed are just gossiped. Otherwise the owner's cost of a
  * change would grow with the cluster.
  */
-public final class OwnNews {
+public final class DirectAnnouncer {
 
     /** The number of the empty batch that asks for the confirmation of a leave. No batch of events has it. */
     public static final long LEAVE = 0;
@@ -35,7 +35,7 @@ public final class OwnNews {
 
     private final EventLoop loop;
     private final Members members;
-    private final Audience audience;
+    private final DirectRecipients recipients;
     private final MemberlistLayer memberlist;
     private final DirectSender direct;
     private final long intervalNanos;
@@ -51,10 +51,15 @@ public final class OwnNews {
     private @Nullable Timer repetition;
     private boolean left;
 
-    public OwnNews(SerfConfig config, EventLoop loop, Members members, Audience audience, MemberlistLayer memberlist) {
+    public DirectAnnouncer(
+            SerfConfig config,
+            EventLoop loop,
+            Members members,
+            DirectRecipients recipients,
+            MemberlistLayer memberlist) {
         this.loop = loop;
         this.members = members;
-        this.audience = audience;
+        this.recipients = recipients;
         this.memberlist = memberlist;
         this.direct = memberlist.direct();
         this.intervalNanos = config.memberlist().gossip().interval().toNanos();
@@ -66,7 +71,7 @@ public final class OwnNews {
         long incarnation = memberlist.localNode().incarnation();
         if (others > 0 && incarnation != announcedIncarnation && direct.payForAnnouncement(others)) {
             announcedIncarnation = incarnation;
-            sendOwnState(audience.readers());
+            sendOwnState(recipients.readers());
         }
     }
 
@@ -77,13 +82,13 @@ public final class OwnNews {
      *     gossip is no longer needed
      */
     void leave(Bytes intent, Consumer<Boolean> done) {
-        if (!audience.getsConfirmations()) {
+        if (!recipients.getsConfirmations()) {
             done.accept(false);
             return;
         }
         farewell = List.of(intent, new Batch(members.selfName(), LEAVE, List.of()).encode());
         onKnown = done;
-        List<String> receivers = audience.readers();
+        List<String> receivers = recipients.readers();
         unconfirmed.addAll(receivers);
         direct.sendTogether(receivers, farewell);
         awaitConfirmations(1);
@@ -93,7 +98,7 @@ public final class OwnNews {
     public void left() {
         if (!farewell.isEmpty()) {
             left = true;
-            sendOwnState(audience.readers().stream()
+            sendOwnState(recipients.readers().stream()
                     .filter(name -> !unconfirmed.contains(name))
                     .toList());
         }
@@ -127,7 +132,7 @@ public final class OwnNews {
     }
 
     private void sendOwnState(List<String> receivers) {
-        if (audience.getsConfirmations()) {
+        if (recipients.getsConfirmations()) {
             direct.sendOwnState(receivers);
         }
     }
@@ -156,7 +161,7 @@ public final class OwnNews {
                 finish();
             } else {
                 direct.sendTogether(
-                        audience.readers().stream()
+                        recipients.readers().stream()
                                 .filter(unconfirmed::contains)
                                 .toList(),
                         farewell);
@@ -176,7 +181,7 @@ public final class OwnNews {
         Consumer<Boolean> done = onKnown;
         stopWaiting();
         if (done != null) {
-            done.accept(isKnown() && audience.getsConfirmations() && !audience.hasAgents());
+            done.accept(isKnown() && recipients.getsConfirmations() && !recipients.hasAgents());
         }
     }
 }

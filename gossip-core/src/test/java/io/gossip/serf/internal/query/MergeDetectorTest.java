@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Clusters of random sizes that merge, and single clusters that are formed, deployed and split. */
 @Tag("slow")
-class MergersTest {
+class MergeDetectorTest {
 
     private static final String MERGED = "Two clusters that did not know each other have merged";
 

@@ -18,7 +18,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** With two to four members and the settings of the LAN, a suspicion lasts 4 s and an answer may take 500 ms. */
-class SecondOpinionTest {
+class DeathConfirmationTest {
 
     private final Rig rig = new Rig(settings -> settings.suspicionConfirmations(0));
     private final Peer b = rig.peer("b");

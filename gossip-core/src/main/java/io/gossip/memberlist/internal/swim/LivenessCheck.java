@@ -39,7 +39,7 @@ import org.jspecify.annotations.Nullable;
  * <p>When two clusters with certificates merge, their nodes cannot read each other's packets yet. They are then asked over streams, which
  * also carry the keys.
  */
-public final class RollCall {
+public final class LivenessCheck {
 
     /** The acks of this many calls fit into a small receive buffer. */
     static final int MAX_OPEN = 128;
@@ -55,7 +55,7 @@ public final class RollCall {
     private final MemberlistConfig config;
     private final EventLoop loop;
     private final MemberTable table;
-    private final Helpers helpers;
+    private final HelperSelection helpers;
     private final PendingAcks pendingAcks;
     private final PacketSender sender;
     private final Supplier<StreamClient> streams;
@@ -66,11 +66,11 @@ public final class RollCall {
     private final Queue<Call> waiting = new ArrayDeque<>();
     private boolean stopped;
 
-    public RollCall(
+    public LivenessCheck(
             MemberlistConfig config,
             EventLoop loop,
             MemberTable table,
-            Helpers helpers,
+            HelperSelection helpers,
             PendingAcks pendingAcks,
             PacketSender sender,
             Supplier<StreamClient> streams,

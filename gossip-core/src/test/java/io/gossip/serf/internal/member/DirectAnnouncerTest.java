@@ -25,7 +25,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Joins, new tags and leaves straight from their author to all members. */
-class OwnNewsTest {
+class DirectAnnouncerTest {
 
     private static final int SIZE = 30;
     private static final Duration ONE_HOP = Duration.ofMillis(3);

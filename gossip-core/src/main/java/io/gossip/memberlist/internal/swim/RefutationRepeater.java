@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <ul>
  *  <li>A node accuses this node of something that it has already refuted.
- *  <li>A node asks for a second opinion before it declares a member dead ({@link SecondOpinion}).
+ *  <li>A node asks for a second opinion before it declares a member dead ({@link DeathConfirmation}).
  *  <li>A dead node has returned through a member that no longer remembers it. It is told which incarnation it has to
  *      refute to become a member again for the nodes that do remember it.
  * </ul>
@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
  * <p>These limits keep an attacker from using corrections to amplify traffic. A node that died recently is told only if
  * it announces incarnation 1, as new processes do; telling the others too would raise the number of false positives.
  */
-public final class Corrections {
+public final class RefutationRepeater {
 
     private static final long FIRST_INCARNATION = 1;
 
@@ -47,7 +47,8 @@ public final class Corrections {
     private boolean told;
     private boolean returnerTold;
 
-    public Corrections(MemberlistConfig config, EventLoop loop, MemberTable table, PacketSender sender, Proofs proofs) {
+    public RefutationRepeater(
+            MemberlistConfig config, EventLoop loop, MemberTable table, PacketSender sender, Proofs proofs) {
         this.config = config;
         this.loop = loop;
         this.table = table;

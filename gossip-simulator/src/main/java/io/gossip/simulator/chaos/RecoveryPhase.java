@@ -43,7 +43,7 @@ import java.util.random.RandomGenerator;
  * The time after the faults: the cluster must recover in time, then be quiet without news, and pass the {@link Drill}s, which use the
  * methods below. After the first violation, nothing more is checked.
  */
-final class Calm {
+final class RecoveryPhase {
 
     /** Longer than a packet takes, and shorter than all intervals of the protocol. */
     static final Duration TICK = Duration.ofMillis(10);
@@ -60,7 +60,7 @@ final class Calm {
     private final MemberlistConfig config;
     private final NoFalseDeaths accuracy;
 
-    Calm(Simulation simulation, Checker checker, MemberlistConfig config) {
+    RecoveryPhase(Simulation simulation, Checker checker, MemberlistConfig config) {
         this.simulation = simulation;
         this.checker = checker;
         this.config = config;

@@ -22,7 +22,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** This node merges the state of its member {@code b}. */
-class HearsayTest {
+class StateReconcilerTest {
 
     private Rig rig = new Rig();
     private final Peer b = rig.peer("b");
@@ -112,7 +112,7 @@ class HearsayTest {
     @Test
     void onlySoManyNodesAreCalledAtOnce() {
         merge(IntStream.range(0, 200).mapToObj(i -> at("n" + i, "10.1.0." + i)).toArray(PushPullNode[]::new));
-        assertThat(rig.pendingAcks.size()).isEqualTo(RollCall.MAX_OPEN);
+        assertThat(rig.pendingAcks.size()).isEqualTo(LivenessCheck.MAX_OPEN);
         rig.advanceMillis(2000);
         assertThat(merged).isOne();
     }
@@ -162,7 +162,7 @@ class HearsayTest {
         rig.time.advance(Duration.ofMinutes(1));
         merge(known("a", 1, ALIVE), known("b", 1, ALIVE));
         rig.advanceMillis(900);
-        rig.virtualLoop.run(rig.parts.rollCall::stalled);
+        rig.virtualLoop.run(rig.parts.livenessCheck::stalled);
         rig.advanceMillis(900);
         assertThat(rig.state("c")).isEqualTo(ALIVE);
     }

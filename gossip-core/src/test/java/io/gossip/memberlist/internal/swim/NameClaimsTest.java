@@ -19,7 +19,7 @@ import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
 /** A node at the address of {@code z} claims the name of the member {@code b}. */
-class ClaimsTest {
+class NameClaimsTest {
 
     private Rig rig = new Rig();
 

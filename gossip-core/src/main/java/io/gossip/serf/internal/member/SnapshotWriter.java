@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * a user event, is written just before the application gets it. So none is delivered twice, even if the process is killed; one that is delivered
  * at that moment can be lost.
  */
-public final class Recorder {
+public final class SnapshotWriter {
 
     private final @Nullable SnapshotFile file;
     private final Outbox outbox;
@@ -30,7 +30,7 @@ public final class Recorder {
     /** All members when this run last wrote some; only used by the dispatcher. */
     private List<Member> recorded = List.of();
 
-    public Recorder(@Nullable SnapshotFile file, Outbox outbox) {
+    public SnapshotWriter(@Nullable SnapshotFile file, Outbox outbox) {
         this.file = file;
         this.outbox = outbox;
     }

@@ -14,7 +14,7 @@ import java.util.Set;
 import java.util.random.RandomGenerator;
 
 /** Draws random parameters of faults, for a run with this number of nodes at the start. */
-record Draw(RandomGenerator random, int nodes) {
+record RandomParameters(RandomGenerator random, int nodes) {
 
     private static final int FEW_NODES = 12;
 

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Thanks to its helpers, a member stays alive for a caller that cannot reach it. The load balancer must then avoid
  * the member by its failed calls.
  */
-public final class Helpers {
+public final class HelperSelection {
 
     private final EventLoop loop;
     private final MemberTable table;
@@ -27,7 +27,7 @@ public final class Helpers {
     private @Nullable MemberEntry pinger;
     private long pingedAt;
 
-    public Helpers(MemberlistConfig config, EventLoop loop, MemberTable table) {
+    public HelperSelection(MemberlistConfig config, EventLoop loop, MemberTable table) {
         this.loop = loop;
         this.table = table;
         this.mostProven = Math.max(0, config.probing().indirectChecks() - 1);

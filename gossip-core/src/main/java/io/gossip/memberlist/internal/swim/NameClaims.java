@@ -3,7 +3,7 @@ package io.gossip.memberlist.internal.swim;
 import io.gossip.memberlist.AdmissionConfig;
 import io.gossip.memberlist.MemberlistConfig;
 import io.gossip.memberlist.Refinement;
-import io.gossip.memberlist.internal.delegate.Application;
+import io.gossip.memberlist.internal.delegate.DelegateInvoker;
 import io.gossip.memberlist.internal.link.PacketSender;
 import io.gossip.memberlist.internal.report.Warnings;
 import io.gossip.memberlist.internal.table.MemberEntry;
@@ -38,9 +38,9 @@ import org.slf4j.LoggerFactory;
  * <p>The new node gets a suspect message to refute, so that it announces itself with an incarnation above everything
  * that is known of the old instance. A claim from long before the death does not count.
  */
-public final class Claims implements MemberTable.Listener {
+public final class NameClaims implements MemberTable.Listener {
 
-    private static final Logger log = LoggerFactory.getLogger(Claims.class);
+    private static final Logger log = LoggerFactory.getLogger(NameClaims.class);
 
     /** Gives the name of a node to another one. */
     interface HandOver {
@@ -54,8 +54,8 @@ public final class Claims implements MemberTable.Listener {
     private final EventLoop loop;
     private final MemberTable table;
     private final PacketSender sender;
-    private final RollCall rollCall;
-    private final Application application;
+    private final LivenessCheck livenessCheck;
+    private final DelegateInvoker application;
     private final Warnings warnings;
     private final LogLimiter limiter;
 
@@ -68,19 +68,19 @@ public final class Claims implements MemberTable.Listener {
     /** The members that are being asked whether they still run. */
     private final Set<MemberEntry> asked = new HashSet<>();
 
-    public Claims(
+    public NameClaims(
             MemberlistConfig config,
             EventLoop loop,
             MemberTable table,
             PacketSender sender,
-            RollCall rollCall,
-            Application application,
+            LivenessCheck livenessCheck,
+            DelegateInvoker application,
             Warnings warnings) {
         this.config = config;
         this.loop = loop;
         this.table = table;
         this.sender = sender;
-        this.rollCall = rollCall;
+        this.livenessCheck = livenessCheck;
         this.application = application;
         this.warnings = warnings;
         this.limiter = new LogLimiter(loop);
@@ -135,9 +135,13 @@ public final class Claims implements MemberTable.Listener {
     }
 
     private void askOwner(MemberEntry owner, Address address, long sinceNanos, HandOver handOver) {
-        rollCall.ask(owner.name, address, answered -> {
+        livenessCheck.ask(owner.name, address, answered -> {
             Claim claim = open.get(owner);
-            if (answered || claim == null || owner.isGone() || !owner.address().equals(address) || rollCall.isFull()) {
+            if (answered
+                    || claim == null
+                    || owner.isGone()
+                    || !owner.address().equals(address)
+                    || livenessCheck.isFull()) {
                 asked.remove(owner);
             } else if (loop.nanoTime() - sinceNanos < reclaimNanos()) {
                 askOwner(owner, address, sinceNanos, handOver);
@@ -149,7 +153,7 @@ public final class Claims implements MemberTable.Listener {
 
     /** The claim may be the outdated one, from a state that still has the node at its earlier address. */
     private void askClaimant(MemberEntry owner, Address address, Alive claim, HandOver handOver) {
-        rollCall.ask(owner.name, claim.address(), answered -> {
+        livenessCheck.ask(owner.name, claim.address(), answered -> {
             asked.remove(owner);
             if (answered && table.get(owner.name) == owner && owner.address().equals(address)) {
                 open.remove(owner);

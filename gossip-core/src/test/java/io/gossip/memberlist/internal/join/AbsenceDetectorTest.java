@@ -17,7 +17,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** This node has the members {@code b}, which exchanges states, and {@code c}, which has gone. */
-class AbsenceTest {
+class AbsenceDetectorTest {
 
     private static final PushPull STATE =
             new PushPull(false, List.of(known("a", 1, ALIVE), known("b", 1, ALIVE)), Bytes.EMPTY, 0);

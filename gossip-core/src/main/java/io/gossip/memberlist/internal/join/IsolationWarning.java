@@ -17,7 +17,7 @@ import org.slf4j.LoggerFactory;
  * Tells the operator why a node stays alone. That no seed answers is normal for the first of several nodes with the same seeds, so the
  * first message is delayed, and the warning comes later still.
  */
-final class Isolation {
+final class IsolationWarning {
 
     private static final Logger log = LoggerFactory.getLogger(Rejoiner.class);
 
@@ -39,7 +39,7 @@ final class Isolation {
 
     private volatile @Nullable String reason;
 
-    Isolation(Duration maxBackoff, EventLoop loop, Warnings warnings) {
+    IsolationWarning(Duration maxBackoff, EventLoop loop, Warnings warnings) {
         this.isolatedAfterNanos = ISOLATED_AFTER * maxBackoff.toNanos();
         this.loop = loop;
         this.warnings = warnings;

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Set;
 
 /** Knows which members this node can send to directly. Nodes of this engine read batches and confirm them; Go's agents do neither. */
-public final class Audience {
+public final class DirectRecipients {
 
     private final Members members;
     private final boolean hasTimers;
@@ -14,7 +14,7 @@ public final class Audience {
     /** The other members that read no batches. */
     private final Set<MemberRow> agents;
 
-    public Audience(SerfConfig config, Members members) {
+    public DirectRecipients(SerfConfig config, Members members) {
         this.members = members;
         this.hasTimers = !config.memberlist().gossip().interval().isZero();
         this.agents = members.select(row -> members.isPresentOther(row) && !row.readsBatches(), new LinkedHashSet<>());

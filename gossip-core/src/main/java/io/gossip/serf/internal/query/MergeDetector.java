@@ -27,12 +27,12 @@ import org.slf4j.LoggerFactory;
  * node, and the two nodes must also have different numbers. A node takes over a lower number from members that it met while it was
  * new, or has known for longer than a merge is looked for.
  */
-public final class Mergers {
+public final class MergeDetector {
 
     /** Says that its sender has seen a merge. The payload is the address of a member of the other cluster, as text. */
     static final String QUERY = Queries.INTERNAL + "clusters-merged";
 
-    private static final Logger log = LoggerFactory.getLogger(Mergers.class);
+    private static final Logger log = LoggerFactory.getLogger(MergeDetector.class);
 
     /** Nodes that start together may form groups at first. Those that meet within this time belong together. */
     private static final long NEW_SECONDS = 10;
@@ -53,7 +53,7 @@ public final class Mergers {
     private long tellsFrom;
     private long logsFrom;
 
-    public Mergers(EventLoop loop, Members members, Consumer<Query> asker, MemberlistLayer memberlist) {
+    public MergeDetector(EventLoop loop, Members members, Consumer<Query> asker, MemberlistLayer memberlist) {
         this.loop = loop;
         this.members = members;
         this.asker = asker;

@@ -3,7 +3,7 @@ package io.gossip.memberlist.internal.join;
 import io.gossip.memberlist.BroadcastQueue;
 import io.gossip.memberlist.MemberlistConfig;
 import io.gossip.memberlist.Refinement;
-import io.gossip.memberlist.internal.swim.RollCall;
+import io.gossip.memberlist.internal.swim.LivenessCheck;
 import io.gossip.memberlist.internal.table.MemberEntry;
 import io.gossip.memberlist.internal.table.MemberTable;
 import io.gossip.runtime.EventLoop;
@@ -27,12 +27,12 @@ import org.jspecify.annotations.Nullable;
  * <p>After a longer absence the others no longer remember which nodes have left, and would believe what this node says about them. Until it
  * is up to date, it is {@linkplain #isOutOfDate out of date}, and its state lists only the members that have answered since.
  */
-public final class Absence {
+public final class AbsenceDetector {
 
     /** After this many probe intervals without a ping. If members probe at random, that happens by chance once an hour. */
     private static final int AWAY_AFTER_INTERVALS = 8;
 
-    /** The time between two searches for a member that answers, and the time that {@code Hearsay} needs after the exchange. */
+    /** The time between two searches for a member that answers, and the time that {@code StateReconciler} needs after the exchange. */
     private static final int SEARCH_INTERVALS = 2;
 
     private static final int CALLED_AT_ONCE = 8;
@@ -40,7 +40,7 @@ public final class Absence {
     private final MemberlistConfig config;
     private final EventLoop loop;
     private final MemberTable table;
-    private final RollCall rollCall;
+    private final LivenessCheck livenessCheck;
     private final BroadcastQueue news;
     private final BiConsumer<InetSocketAddress, Consumer<@Nullable String>> exchange;
     private final long intervalNanos;
@@ -64,17 +64,17 @@ public final class Absence {
      * @param news the queue of gossip about members
      * @param exchange exchanges states with a member; reports null, or the reason for the failure
      */
-    public Absence(
+    public AbsenceDetector(
             MemberlistConfig config,
             EventLoop loop,
             MemberTable table,
-            RollCall rollCall,
+            LivenessCheck livenessCheck,
             BroadcastQueue news,
             BiConsumer<InetSocketAddress, Consumer<@Nullable String>> exchange) {
         this.config = config;
         this.loop = loop;
         this.table = table;
-        this.rollCall = rollCall;
+        this.livenessCheck = livenessCheck;
         this.news = news;
         this.exchange = exchange;
         this.intervalNanos = config.probing().interval().toNanos();
@@ -136,7 +136,7 @@ public final class Absence {
             for (MemberEntry member : List.copyOf(table.entries())) {
                 if (!isKnown(member)) {
                     open++;
-                    rollCall.ask(member.name, member.address(), answered -> {
+                    livenessCheck.ask(member.name, member.address(), answered -> {
                         if (answered) {
                             confirmed.add(member);
                         }
@@ -198,7 +198,7 @@ public final class Absence {
     }
 
     private void call(MemberEntry member) {
-        rollCall.ask(member.name, member.address(), answered -> {
+        livenessCheck.ask(member.name, member.address(), answered -> {
             if (answered && away && !exchanging) {
                 exchanging = true;
                 exchange.accept(member.address().socketAddress(), failure -> {
