@@ -17,7 +17,7 @@ class GuidesTest {
 
     private static final Path DOCS = Path.of("../docs");
     private static final Set<String> OTHER_PAGES =
-            Set.of("benchmarks.md", "interop.md", "lifeguard.md", "simulator.md", "upgrading.md");
+            Set.of("benchmarks.md", "interop.md", "lifeguard.md", "simulator.md");
     private static final int WORDS_IN_FIVE_MINUTES = 1_000;
 
     @ParameterizedTest

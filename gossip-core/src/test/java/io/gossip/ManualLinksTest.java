@@ -49,11 +49,9 @@ class ManualLinksTest {
     }
 
     static List<Path> pages() throws IOException {
-        try (Stream<Path> docs = Files.walk(Path.of("../docs"))) {
-            return Stream.concat(
-                            Stream.of(
-                                    Path.of("../README.md"), Path.of("../CONTRIBUTING.md"), Path.of("../SECURITY.md")),
-                            docs)
+        try (Stream<Path> top = Files.list(Path.of(".."));
+                Stream<Path> docs = Files.walk(Path.of("../docs"))) {
+            return Stream.concat(top, docs)
                     .filter(file -> file.toString().endsWith(".md"))
                     .toList();
         }

@@ -96,7 +96,9 @@ class PromisesTest {
     /** Without the measurements and the protocols, which report what was observed and what Go does. */
     private static List<Path> manual() throws IOException {
         try (Stream<Path> docs = Files.walk(ROOT.resolve("docs"))) {
-            return Stream.concat(Stream.of(ROOT.resolve("README.md"), ROOT.resolve("SECURITY.md")), docs)
+            Stream<Path> top =
+                    Stream.of("README.md", "CHANGELOG.md", "SECURITY.md").map(ROOT::resolve);
+            return Stream.concat(top, docs)
                     .filter(file -> file.toString().endsWith(".md") && !file.endsWith("benchmarks.md"))
                     .filter(file -> !file.getParent().endsWith("protocol"))
                     .toList();
