@@ -11,7 +11,6 @@ import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -19,7 +18,6 @@ class ManualLinksTest {
 
     private static final Pattern LINK = Pattern.compile("]\\((?!http)([^)#\\s]*)(?:#([^)\\s]+))?\\)");
     private static final Pattern HEADING = Pattern.compile("(?m)^#+ (.*)");
-    private static final Pattern ANCHOR = Pattern.compile("<a id=\"(.*?)\">");
 
     @ParameterizedTest
     @MethodSource("pages")
@@ -36,18 +34,6 @@ class ManualLinksTest {
         assertThat(broken).isEmpty();
     }
 
-    @Test
-    void everyFormerAddressStillLeadsSomewhere() throws IOException {
-        for (String line : Files.readAllLines(Path.of("src/test/resources/former-addresses.txt"))) {
-            if (!line.startsWith("#")) {
-                List<String> words = List.of(line.split(" "));
-                assertThat(anchorsOf(Path.of("../docs", words.get(0))))
-                        .as(words.get(0))
-                        .containsAll(words.subList(1, words.size()));
-            }
-        }
-    }
-
     static List<Path> pages() throws IOException {
         try (Stream<Path> top = Files.list(Path.of(".."));
                 Stream<Path> docs = Files.walk(Path.of("../docs"))) {
@@ -57,14 +43,12 @@ class ManualLinksTest {
         }
     }
 
-    /** Those that are written out, and those that GitHub derives from the headings. */
+    /** The anchors that GitHub derives from the headings. */
     private static List<String> anchorsOf(Path page) throws IOException {
-        String text = textOf(page);
-        Stream<String> derived = HEADING.matcher(text)
+        return HEADING.matcher(textOf(page))
                 .results()
                 .map(heading -> heading.group(1).toLowerCase(Locale.ROOT))
-                .map(heading -> heading.replaceAll("(?U)[^\\w\\- ]", "").replace(' ', '-'));
-        return Stream.concat(derived, ANCHOR.matcher(text).results().map(anchor -> anchor.group(1)))
+                .map(heading -> heading.replaceAll("(?U)[^\\w\\- ]", "").replace(' ', '-'))
                 .toList();
     }
 

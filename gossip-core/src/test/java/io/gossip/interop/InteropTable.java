@@ -22,7 +22,7 @@ final class InteropTable {
             Debian's `serf` package does not support labels, so it cannot join a cluster that has one. The manual explains the other [terms](reference/terms.md).
 
             Tests with real nodes generate this page, and fail if their results differ from it. `InteropMatrixIT` generates the first two tables, and
-            `SerfMatrixIT` generates the last one. [CONTRIBUTING.md](../CONTRIBUTING.md#build-and-test) has the command that updates the page.
+            `SerfMatrixIT` generates the last one. [Tests and checks](design/testing.md#generated-pages) has the command that updates the page.
 
             The first two tables test the memberlist layer with one Java node and one Go node. A row is a setting that both nodes share. A column is something
             that one node does, or that happens to it. **yes** means that the other node saw the effect, whether it was the Java node or the Go node.
