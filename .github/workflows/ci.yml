@@ -1,0 +1,53 @@
+# Runs .ci/run, which every change must pass. docs/design/ci.md describes its steps.
+name: CI
+
+on:
+  push:
+    branches: [main]
+  pull_request:
+
+permissions:
+  contents: read
+
+concurrency:
+  group: ${{ github.workflow }}-${{ github.ref }}
+  cancel-in-progress: ${{ github.event_name == 'pull_request' }}
+
+jobs:
+  run:
+    runs-on: ubuntu-latest
+    timeout-minutes: 90
+    container:
+      # The script installs Debian's packages as root.
+      image: debian:12
+      # Tests create network namespaces, leave killed processes to be reaped, and run a browser.
+      options: --privileged --init --shm-size 1g
+    env:
+      LANG: C.UTF-8
+    steps:
+      # Before the checkout, which downloads an archive without the history if Git is missing.
+      - name: Install Git, the JDK and Maven
+        run: |
+          apt-get update -qq
+          DEBIAN_FRONTEND=noninteractive apt-get install -y -qq --no-install-recommends \
+            ca-certificates git openjdk-17-jdk-headless maven
+          git config --system --add safe.directory "$GITHUB_WORKSPACE"
+
+      - uses: actions/checkout@v4
+        with:
+          fetch-depth: 0 # the check of compatibility builds the last release
+          persist-credentials: false
+
+      - uses: actions/setup-go@v5
+        with:
+          go-version-file: interop/go.mod
+          cache-dependency-path: interop/go.sum
+
+      - run: .ci/run
+
+      - name: Keep the reports of the tests
+        if: failure()
+        uses: actions/upload-artifact@v4
+        with:
+          name: test-reports
+          path: "**/target/*-reports/"
