@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -39,5 +40,13 @@ class PeriodicTasksTest {
     void theAgentIsDeployedToExitWhenItRunsOutOfMemory(String file) throws IOException {
         assertThat(Files.readAllLines(Path.of("..", "deploy", file)))
                 .anyMatch(line -> !line.startsWith("#") && line.contains("-XX:+ExitOnOutOfMemoryError"));
+    }
+
+    @Test
+    void theImageOfAnApplicationKeepsTheDefaultOfJava() throws IOException {
+        assertThat(Files.readString(Path.of("..", "deploy", "Containerfile")).split("(?m)^FROM "))
+                .filteredOn(stage -> stage.contains("-XX:+ExitOnOutOfMemoryError"))
+                .singleElement()
+                .matches(stage -> stage.startsWith("application AS agent"));
     }
 }

@@ -46,6 +46,16 @@ public final class EarlyLookup {
     }
 
     /**
+     * Whether this run may use {@link #remote}.
+     *
+     * @param properties the properties known so far
+     * @return true for a remote caller, unless gossip is disabled
+     */
+    public static boolean asksRemoteCluster(GossipProperties properties) {
+        return properties.enabled() && NodeSettings.modeOf(properties).remoteCaller();
+    }
+
+    /**
      * Asks the agents in {@code gossip.remote.urls}.
      *
      * @param binder the properties known so far

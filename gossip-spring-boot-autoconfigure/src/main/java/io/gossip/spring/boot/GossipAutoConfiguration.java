@@ -13,6 +13,7 @@ import io.gossip.spring.boot.event.GossipSubscriptions;
 import io.gossip.spring.boot.event.internal.GossipEventPublisherFactory;
 import io.gossip.spring.boot.internal.MisspelledProperties;
 import io.gossip.spring.boot.internal.SpringTests;
+import io.gossip.spring.boot.internal.export.LocalServices;
 import io.gossip.spring.boot.internal.export.RemoteExport;
 import io.gossip.spring.boot.internal.export.RemoteLists;
 import io.gossip.spring.boot.internal.migration.OldProperties;
@@ -126,7 +127,14 @@ public final class GossipAutoConfiguration {
                                     + " before the start believes them. Unless you trust all seeds, set"
                                     + " spring.cloud.config.discovery.enabled=false and spring.cloud.config.uri");
         }
-        return NodeSettings.of(properties, timers, environment.getProperty("spring.cloud.loadbalancer.zone"));
+        NodeSettings settings =
+                NodeSettings.of(properties, timers, environment.getProperty("spring.cloud.loadbalancer.zone"));
+        if (settings.properties().readyMembers() != null && !beans.containsBean(ReadyMembers.GATE)) {
+            LoggerFactory.getLogger(GossipAutoConfiguration.class)
+                    .warn("gossip.ready-members has no effect, because the application has no readiness probe."
+                            + " Add spring-boot-starter-actuator");
+        }
+        return settings;
     }
 
     @Bean
@@ -275,11 +283,17 @@ public final class GossipAutoConfiguration {
         };
     }
 
+    @Bean(destroyMethod = "")
+    @ConditionalOnMissingBean
+    LocalServices gossipLocalServices(GossipNode node) {
+        return new LocalServices(node);
+    }
+
     /** Tests and runs whose node is not connected ask no export either, and so need no password. */
     @Bean(destroyMethod = "stop")
     @ConditionalOnMissingBean
     RemoteLists gossipRemoteLists(
-            NodeSettings settings, NodeSupervisor supervisor, GossipNode node, ObjectProvider<SslBundles> bundles) {
+            NodeSettings settings, NodeSupervisor supervisor, LocalServices local, ObjectProvider<SslBundles> bundles) {
         RemoteExport export = !settings.mode().remoteCaller() || supervisor.state() == ConnectionState.OFFLINE
                 ? null
                 : RemoteCluster.connect(
@@ -287,7 +301,7 @@ public final class GossipAutoConfiguration {
                         (name, client) -> client.follow(
                                 bundles.getIfAvailable(DefaultSslBundleRegistry::new), RemoteCluster.BUNDLE, name));
         RemoteLists remote = new RemoteLists(export, System::nanoTime);
-        remote.preferLocalServices(node);
+        remote.alsoPoll(local);
         if (supervisor.connectsAtOnce()) {
             remote.start();
         }
@@ -297,15 +311,30 @@ public final class GossipAutoConfiguration {
     @Bean
     @ConditionalOnMissingBean
     InstanceSources gossipInstanceSources(
-            EmergencyFile emergency, ServiceCatalog catalog, GossipNode node, KeptLists kept, RemoteLists remote) {
+            NodeSettings settings,
+            EmergencyFile emergency,
+            ServiceCatalog catalog,
+            GossipNode node,
+            KeptLists kept,
+            LocalServices local,
+            RemoteLists remote) {
+        // Kept lists last until the node has company. That of a remote caller may stay alone, and they would hide the
+        // export.
+        KeptLists keptForCalls = settings.mode().remoteCaller() ? new KeptLists() : kept;
         return new InstanceSources(
-                emergency, new CatalogSource(catalog, () -> node.firstJoin(FIRST_JOIN_LIMIT)), kept, remote);
+                emergency,
+                new CatalogSource(catalog, () -> node.firstJoin(FIRST_JOIN_LIMIT)),
+                keptForCalls,
+                local,
+                remote);
     }
 
     /** Not conditional on {@code gossip.ready-members}, which an application that was processed ahead of time gets later. */
     @Configuration(proxyBeanMethods = false)
     @ConditionalOnClass(ReadinessStateHealthIndicator.class)
     static class ReadyMembers {
+
+        static final String GATE = "gossipReadyMembers";
 
         @Bean
         SmartInitializingSingleton gossipReadyMembersWarning(NodeSettings settings, BeanFactory beans) {
@@ -316,7 +345,7 @@ public final class GossipAutoConfiguration {
             };
         }
 
-        @Bean
+        @Bean(GATE)
         static BeanPostProcessor gossipReadyMembers(BeanFactory beans) {
             return new BeanPostProcessor() {
                 @Override

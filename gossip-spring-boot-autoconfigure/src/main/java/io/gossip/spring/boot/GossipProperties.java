@@ -75,8 +75,8 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param emergencyFile File that normally does not exist. While it exists, its lists of instances replace those of the
  *     cluster, and it can stop the node.
  * @param readyMembers DNS name that lists the members that are ready, such as a headless service. A starting instance
- *     passes its readiness probe once it is in one cluster with most of them, or if there are none. By default not set,
- *     and the probe does not wait.
+ *     passes its readiness probe once it is in one cluster with most of them, or if there are none. It needs Spring Boot
+ *     Actuator. By default not set, and the probe does not wait.
  * @param remote A cluster that this application calls without being a member.
  */
 // IDEs and docs/reference/properties.md show the descriptions of the components, so write them as plain text. That page

@@ -97,7 +97,7 @@ record NodeSettings(
     static NodeSettings of(GossipProperties given, MemberlistProperties timers, @Nullable String loadBalancerZone) {
         RunMode mode = modeOf(given);
         GossipProperties properties = mode.remoteCaller() ? onThisMachine(given) : given;
-        PropertyRules.check(properties);
+        PropertyRules.check(properties, mode);
         PropertyRules.check(timers, properties);
         GossipPorts ports = GossipPorts.of(properties);
         List<String> written = properties.seeds() == null ? List.of() : properties.seeds();

@@ -7,6 +7,7 @@ import io.gossip.memberlist.MemberlistConfig;
 import io.gossip.memberlist.MemberlistConfigBuilder;
 import io.gossip.memberlist.ProbeConfig;
 import io.gossip.runtime.ConfigurationException;
+import io.gossip.spring.boot.internal.node.RunMode;
 import io.gossip.wire.Address;
 import java.math.BigDecimal;
 import java.time.Duration;
@@ -55,14 +56,14 @@ final class PropertyRules {
      *
      * @throws ConfigurationException with the invalid property, its value and what is allowed
      */
-    static void check(GossipProperties properties) {
+    static void check(GossipProperties properties, RunMode mode) {
         between("gossip.port-fallback", properties.portFallback(), 0, MAX_FALLBACK);
         if (properties.advertisePort() != 0 && properties.advertiseAddress() == null) {
             throw new ConfigurationException(
                     "gossip.advertise-port", properties.advertisePort(), "set together with gossip.advertise-address");
         }
         notEmpty("gossip.label", properties.label());
-        if (NodeSettings.modeOf(properties).needsSecrets()) {
+        if (mode.needsSecrets()) {
             notEmpty("gossip.ssl.bundle", properties.ssl().bundle());
             notEmpty("gossip.encryption.keyring-file", properties.encryption().keyringFile());
         }

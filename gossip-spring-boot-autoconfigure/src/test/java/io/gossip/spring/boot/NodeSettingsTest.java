@@ -1,6 +1,7 @@
 package io.gossip.spring.boot;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.HashMap;
 import java.util.List;
@@ -118,11 +119,25 @@ class NodeSettingsTest {
         "gossip.snapshot-file, ${DATA}/snapshot",
         "gossip.encryption.key, ${KEY}",
         "gossip.ssl.bundle, ${BUNDLE}",
+        "gossip.advertise-port, ${HOST_PORT}",
+        "gossip.port-fallback, ${FALLBACK}",
+        "gossip.encryption.verify-incoming, ${VERIFY}",
+        "gossip.ssl.names, ${NAMES}",
+        "gossip.ssl.quic, ${QUIC}",
+        "gossip.fail-fast, ${FAIL_FAST}",
         "gossip.fail-fast, true"
     })
     void aRemoteCallerIgnoresWhatTiesItToTheClustersNetwork(String property, String value) {
         assertThat(settings("gossip.remote.urls", "https://localhost", property, value))
                 .isEqualTo(settings("gossip.remote.urls", "https://localhost"));
+    }
+
+    @Test
+    void aMissingVariableStopsTheStartIfItsSettingIsUsed() {
+        assertThatThrownBy(() -> settings("gossip.advertise-port", "${HOST_PORT}"))
+                .hasMessageContaining("gossip.advertise-port");
+        assertThatThrownBy(() -> settings("gossip.remote.urls", "https://localhost", "gossip.bind-port", "${PORT}"))
+                .hasMessageContaining("gossip.bind-port");
     }
 
     @Test
@@ -141,7 +156,6 @@ class NodeSettingsTest {
     }
 
     private static GossipProperties bind(Map<String, String> properties) {
-        return new Binder(new MapConfigurationPropertySource(properties))
-                .bindOrCreate("gossip", GossipProperties.class);
+        return GossipProperties.of(new Binder(new MapConfigurationPropertySource(properties)));
     }
 }

@@ -43,7 +43,7 @@ class PropertyRulesTest {
         GossipProperties properties = bind(Map.of("gossip.loadbalancer.fallbacks.billing", fallback));
 
         assertThatExceptionOfType(ConfigurationException.class)
-                .isThrownBy(() -> PropertyRules.check(properties))
+                .isThrownBy(() -> PropertyRules.check(properties, NodeSettings.modeOf(properties)))
                 .withMessageContainingAll("gossip.loadbalancer.fallbacks.billing", fallback, "one other service");
     }
 
@@ -54,7 +54,7 @@ class PropertyRulesTest {
         GossipProperties properties = bind(Map.of("gossip.ready-members", name));
 
         assertThatExceptionOfType(ConfigurationException.class)
-                .isThrownBy(() -> PropertyRules.check(properties))
+                .isThrownBy(() -> PropertyRules.check(properties, NodeSettings.modeOf(properties)))
                 .withMessageContainingAll("gossip.ready-members", name, "one DNS name");
     }
 
@@ -70,7 +70,7 @@ class PropertyRulesTest {
         GossipProperties properties = bind(Map.of("gossip.loadbalancer.key-headers.billing", header));
 
         assertThatExceptionOfType(ConfigurationException.class)
-                .isThrownBy(() -> PropertyRules.check(properties))
+                .isThrownBy(() -> PropertyRules.check(properties, NodeSettings.modeOf(properties)))
                 .withMessageContainingAll("gossip.loadbalancer.key-headers.billing", header, "letters, digits");
     }
 
@@ -197,7 +197,7 @@ class PropertyRulesTest {
     void acceptsOtherSpellings(String property, String written, String clean) {
         GossipProperties properties = bind(Map.of("gossip." + property, written));
 
-        PropertyRules.check(properties);
+        PropertyRules.check(properties, NodeSettings.modeOf(properties));
         assertThat(properties).isEqualTo(bind(Map.of("gossip." + property, clean)));
     }
 

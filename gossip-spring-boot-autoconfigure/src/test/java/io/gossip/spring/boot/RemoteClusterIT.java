@@ -14,6 +14,7 @@ import io.gossip.spring.boot.discovery.GossipDiscoveryClientAutoConfiguration;
 import io.gossip.spring.boot.discovery.GossipDiscoveryEventsAutoConfiguration;
 import io.gossip.spring.boot.internal.export.RemoteExport;
 import io.gossip.spring.boot.internal.export.RemoteLists;
+import io.gossip.spring.boot.internal.source.InstanceSources;
 import io.gossip.testing.Authority;
 import io.gossip.testing.FreePorts;
 import java.io.ByteArrayOutputStream;
@@ -21,6 +22,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Base64;
@@ -41,6 +43,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
@@ -179,6 +182,18 @@ class RemoteClusterIT {
         });
     }
 
+    @Test
+    void followsTheExportAgainOnceTheEmergencyFileIsGone(@TempDir Path folder) throws IOException {
+        Path file = Files.writeString(folder.resolve("emergency.json"), """
+                { "node": "stopped", "billing": [ { "host": "127.0.0.1", "port": 82 } ] }""");
+
+        laptop.withPropertyValues("gossip.emergency-file=" + file).run(context -> {
+            assertThat(ports(context)).containsExactly(82);
+            Files.delete(file);
+            soon().untilAsserted(() -> assertThat(ports(context)).containsExactly(80));
+        });
+    }
+
     /** A local copy of billing. The arguments are its gossip port and its seed. */
     static final class Copy {
 
@@ -218,6 +233,8 @@ class RemoteClusterIT {
         keepsItsCallsUntil(context, () -> statusOfTheCopy(context.getBean(GossipNode.class)) == MemberStatus.FAILED);
         int before = requests.get();
         keepsItsCallsUntil(context, () -> requests.get() > before + 1);
+        assertThat(context.getBean(InstanceSources.class).describe())
+                .containsExactly(Map.entry("Billing", "local-process"));
     }
 
     private static void keepsItsCallsUntil(ApplicationContext context, Callable<Boolean> end) {

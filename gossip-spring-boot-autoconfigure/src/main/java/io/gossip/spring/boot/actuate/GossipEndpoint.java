@@ -221,7 +221,7 @@ public final class GossipEndpoint {
      * @param history the last 300 changes of members, the last one first
      * @param avoided the instances that the calls of this application avoid
      * @param sources for each service, where this application gets its list: {@code emergency-file}, {@code catalog},
-     *     {@code kept-lists} or {@code remote-cluster}
+     *     {@code kept-lists}, {@code local-process} or {@code remote-cluster}
      */
     public record ClusterDescriptor(
             NodeDescriptor self,

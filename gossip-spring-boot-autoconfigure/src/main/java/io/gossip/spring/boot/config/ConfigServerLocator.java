@@ -150,7 +150,7 @@ final class ConfigServerLocator
                 whyNone.set("the cluster offers " + catalog.services());
                 return ServiceLists.of(catalog);
             }));
-            if (settings.enabled() && !settings.remote().urls().isEmpty()) {
+            if (EarlyLookup.asksRemoteCluster(settings)) {
                 sources.add(new EarlySource(Kind.REMOTE_CLUSTER, whyNone::set, () -> {
                     whyNone.set("the agents in gossip.remote.urls do not export it");
                     return ServiceLists.of(EarlyLookup.remote(binder));

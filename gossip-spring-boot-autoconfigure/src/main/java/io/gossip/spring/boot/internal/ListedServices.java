@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -15,6 +16,7 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonParser;
@@ -41,6 +43,9 @@ public final class ListedServices {
     /** The largest instance. */
     public static final int MAX_INSTANCE_BYTES = 16_000;
 
+    /** {@code suspected} is in the lists that the agent saves, and is ignored. */
+    private static final Set<String> FIELDS = Set.of("id", "host", "port", "secure", "suspected", "metadata");
+
     private static final Pattern PORT = Pattern.compile("\\d{1,5}");
 
     /** Includes the invisible characters in text that is copied from web pages. */
@@ -64,7 +69,10 @@ public final class ListedServices {
         return parse(input, false);
     }
 
-    /** Parses what a person has typed: ignores blanks around names, and rejects a name that an object has twice. */
+    /**
+     * Parses what a person has typed. Ignores blanks around names, and rejects a repeated name or a null that could be
+     * misread. Lists whose names differ just in case are joined, because members may spell a service differently.
+     */
     public static Map<String, Object> parseTyped(byte[] input) throws IOException {
         return parse(input, true);
     }
@@ -93,19 +101,7 @@ public final class ListedServices {
     /** @param exactKeys true for metadata and tags, whose keys may differ in nothing but case */
     private static @Nullable Object value(JsonParser json, boolean typed, boolean exactKeys) throws IOException {
         if (json.currentToken() == JsonToken.START_OBJECT) {
-            Map<String, @Nullable Object> fields =
-                    exactKeys ? new TreeMap<>() : new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
-            for (String written = json.nextName(); written != null; written = json.nextName()) {
-                String name = typed ? BLANKS_AROUND.matcher(written).replaceAll("") : written;
-                if (typed && fields.containsKey(name)) {
-                    throw new IOException(
-                            "'" + Printable.of(name) + "' appears a second time" + place(json.currentTokenLocation()));
-                }
-                json.nextToken();
-                fields.put(name, value(json, typed, name.equalsIgnoreCase("metadata") || name.equals("tags")));
-            }
-            fields.values().removeIf(Objects::isNull);
-            return fields;
+            return object(json, typed, exactKeys);
         }
         if (json.currentToken() == JsonToken.START_ARRAY) {
             List<@Nullable Object> elements = new ArrayList<>();
@@ -115,6 +111,40 @@ public final class ListedServices {
             return elements;
         }
         return json.currentToken() == JsonToken.VALUE_NULL ? null : json.getString();
+    }
+
+    private static Map<String, @Nullable Object> object(JsonParser json, boolean typed, boolean exactKeys)
+            throws IOException {
+        boolean instance = json.streamReadContext().getParent().inArray();
+        Map<String, @Nullable Object> fields =
+                exactKeys ? new TreeMap<>() : new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+        Set<String> spellings = new HashSet<>();
+        for (String written = json.nextName(); written != null; written = json.nextName()) {
+            String name = typed ? BLANKS_AROUND.matcher(written).replaceAll("") : written;
+            boolean checked = typed && (!instance || isFieldOfInstance(name));
+            TokenStreamLocation at = checked ? json.currentTokenLocation() : null;
+            json.nextToken();
+            Object value = value(json, typed, name.equalsIgnoreCase("metadata") || name.equals("tags"));
+            if (checked && value == null && !name.equalsIgnoreCase("id")) { // without an id, it gets the default
+                throw new IOException("'" + Printable.of(name) + "' is null" + place(at));
+            }
+            if (checked
+                    && spellings.add(name)
+                    && fields.get(name) instanceof List<?> first
+                    && value instanceof List<?> more) {
+                value = Stream.concat(first.stream(), more.stream()).toList();
+            } else if (checked && fields.containsKey(name)) {
+                throw new IOException("'" + Printable.of(name) + "' appears a second time" + place(at));
+            }
+            fields.put(name, value);
+        }
+        fields.values().removeIf(Objects::isNull);
+        return fields;
+    }
+
+    /** Whether the format defines this field of an instance. */
+    public static boolean isFieldOfInstance(String name) {
+        return FIELDS.contains(name.toLowerCase(Locale.ROOT));
     }
 
     /** Returns null unless a parsed value is an object. */

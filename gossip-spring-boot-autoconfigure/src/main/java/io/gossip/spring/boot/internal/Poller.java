@@ -2,6 +2,8 @@ package io.gossip.spring.boot.internal;
 
 import io.gossip.runtime.DaemonThreadFactory;
 import java.time.Duration;
+import java.util.HashSet;
+import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -29,7 +31,7 @@ public final class Poller {
 
     private void repeat(long nanos, Runnable task) {
         Throwable unreported = null;
-        boolean failing = false;
+        Set<String> reported = new HashSet<>(); // since the last success
         // The flags decide, because a lock inside the task may have used up the permit of unpark.
         for (; !stopped; LockSupport.parkNanos(stopped || wokenUp ? 0 : nanos)) {
             try {
@@ -38,18 +40,25 @@ public final class Poller {
                 if (unreported != null) { // in the handler, the log could fail for the same reason
                     Throwable cause = unreported;
                     unreported = null;
-                    log.error(
-                            "{} has failed, and tries again",
-                            Thread.currentThread().getName(),
-                            cause);
+                    if (reported.add(origin(cause))) {
+                        log.error(
+                                "{} has failed, and tries again",
+                                Thread.currentThread().getName(),
+                                cause);
+                    }
                 }
                 task.run();
-                failing = false;
+                reported.clear();
             } catch (Throwable e) {
-                unreported = failing ? null : e;
-                failing = true;
+                unreported = e;
             }
         }
+    }
+
+    /** The type and the place of a failure. Its message may differ each time, and would flood the log. */
+    private static String origin(Throwable failure) {
+        StackTraceElement[] trace = failure.getStackTrace();
+        return failure.getClass().getName() + (trace.length == 0 ? "" : " at " + trace[0]);
     }
 
     /** Ends the current pause, or skips the next one. Does not block. */

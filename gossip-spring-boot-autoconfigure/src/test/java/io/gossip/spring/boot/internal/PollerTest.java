@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 class PollerTest {
 
     @Test
-    void goesOnAfterAnErrorAndLogsIt() {
+    void goesOnAfterAnErrorAndLogsEachCauseOnce() {
         AtomicInteger runs = new AtomicInteger();
         CompletableFuture<Void> recovered = new CompletableFuture<Void>().orTimeout(1, TimeUnit.MINUTES);
 
@@ -23,12 +23,17 @@ class PollerTest {
                         if (runs.incrementAndGet() < 4) {
                             throw new OutOfMemoryError();
                         }
+                        if (runs.get() < 7) {
+                            throw new IllegalStateException("run " + runs);
+                        }
                         recovered.complete(null);
                     });
                     recovered.join();
                     poller.stop();
                 }))
-                .containsOnlyOnce("the-task has failed, and tries again");
+                .contains("the-task has failed, and tries again")
+                .containsOnlyOnce("OutOfMemoryError")
+                .containsOnlyOnce("IllegalStateException");
     }
 
     @Test

@@ -6,6 +6,7 @@ import io.gossip.discovery.ServiceInstance;
 import io.gossip.runtime.Printable;
 import io.gossip.serf.Member;
 import io.gossip.serf.MemberStatus;
+import io.gossip.spring.boot.internal.source.ListedSource;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.nio.ByteBuffer;
@@ -31,9 +32,10 @@ import org.slf4j.LoggerFactory;
  * refuse further ones when its backlog is full. A process id would not do: containers have their own, and older nodes
  * announce none. If a program that is no member takes the port between two polls, it passes for the member until it ends.
  *
- * <p>The node forgets a failed member after a day, which ends the wait for a paused process. Never blocks. Not thread-safe.
+ * <p>These lists also have the processes that answer, so no call slips through to the remote cluster at the moment when
+ * the catalog drops one. The node forgets a failed member after a day, which ends the wait for a paused process.
  */
-final class LocalServices {
+public final class LocalServices extends ListedSource {
 
     /** An attempt that fails later has timed out at a full backlog, which Java reports with the same exception. */
     private static final Duration MAX_REFUSAL_TIME = Duration.ofSeconds(5);
@@ -82,12 +84,19 @@ final class LocalServices {
     private final GossipNode node;
     private final Map<String, LocalProcess> processes = new HashMap<>();
 
-    LocalServices(GossipNode node) {
+    /** Lists nothing until it is polled. */
+    public LocalServices(GossipNode node) {
+        super(Kind.LOCAL_PROCESS);
         this.node = node;
     }
 
-    /** Returns their instances, by names that ignore case. Must be called often. */
-    Map<String, List<ServiceInstance>> poll() {
+    /** The listener runs when it is worth polling at once. */
+    void onMembersChanged(Runnable listener) {
+        node.serf().onMembersChanged(listener);
+    }
+
+    /** Updates the lists without blocking. Must be called often, by one thread at a time. */
+    void poll() {
         Catalog catalog = node.catalog().current(); // first, or a member that fails meanwhile would lose its instances
         List<Member> members = node.serf().members();
         Map<String, List<ServiceInstance>> services = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
@@ -103,7 +112,7 @@ final class LocalServices {
             }
         }
         retain(present);
-        return services;
+        set(services);
     }
 
     private List<ServiceInstance> instancesOf(Member member, Catalog catalog, List<Member> members) {
@@ -121,7 +130,9 @@ final class LocalServices {
         if (!silent || process.instances.isEmpty()) {
             process.disconnect();
         } else if ((failed && hasLostItsPort(member, members)) || process.hasEnded(member)) {
-            log.info("The process of {} has ended, so its calls go elsewhere", Printable.of(member.name()));
+            log.info(
+                    "The member {} no longer holds its gossip port, so its calls go elsewhere",
+                    Printable.of(member.name()));
             process.instances = List.of();
             Future<?> unused = node.serf().forceLeave(member.name(), false);
         }
@@ -137,6 +148,7 @@ final class LocalServices {
     /** Closes all connections. A later poll starts afresh. */
     void close() {
         retain(List.of());
+        set(Map.of());
     }
 
     private void retain(List<String> members) {

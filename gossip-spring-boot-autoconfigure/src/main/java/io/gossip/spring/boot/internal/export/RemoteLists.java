@@ -1,6 +1,5 @@
 package io.gossip.spring.boot.internal.export;
 
-import io.gossip.GossipNode;
 import io.gossip.discovery.ServiceInstance;
 import io.gossip.spring.boot.internal.Poller;
 import io.gossip.spring.boot.internal.export.RemoteExport.Status;
@@ -9,7 +8,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
@@ -17,12 +15,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Keeps the lists of the cluster in {@code gossip.remote.urls} up to date, and tells the user if it cannot.
- *
- * <p>{@link LocalServices} replace that cluster's in these lists, although the catalog has them too. So no call slips
- * through to the cluster at the moment when the catalog drops a process that stands at a breakpoint.
- */
+/** Keeps the lists of the cluster in {@code gossip.remote.urls} up to date, and tells the user if it cannot. */
 public final class RemoteLists extends ListedSource {
 
     /** Between two looks for work that is due. */
@@ -42,7 +35,6 @@ public final class RemoteLists extends ListedSource {
     private volatile @Nullable String trouble;
     private volatile @Nullable Poller poller;
     private @Nullable LocalServices local;
-    private Map<String, List<ServiceInstance>> localServices = Map.of();
     private long confirmedAt;
     private RemoteExport.PollResult applied = RemoteExport.PollResult.NONE;
     private Status logged = Status.PENDING;
@@ -66,11 +58,11 @@ public final class RemoteLists extends ListedSource {
         return trouble;
     }
 
-    /** Lets the services of the node's neighbours on this machine keep their calls for as long as their processes exist. */
-    public synchronized void preferLocalServices(GossipNode node) {
+    /** Keeps the lists of this machine up to date too, because they matter just while there is a remote cluster. */
+    public synchronized void alsoPoll(LocalServices services) {
         if (export != null) {
-            local = new LocalServices(node);
-            node.serf().onMembersChanged(this::wakeUp);
+            local = services;
+            services.onMembersChanged(this::wakeUp);
         }
     }
 
@@ -95,7 +87,6 @@ public final class RemoteLists extends ListedSource {
             poller = null;
             export.close();
             Optional.ofNullable(local).ifPresent(LocalServices::close);
-            publish(Map.of());
         }
     }
 
@@ -111,28 +102,17 @@ public final class RemoteLists extends ListedSource {
 
     @SuppressWarnings("ReferenceEquality") // the result is the same object until a request ends
     synchronized Status poll(RemoteExport source) {
-        Map<String, List<ServiceInstance>> nearby = local == null ? Map.of() : local.poll();
-        if (!nearby.equals(localServices)) {
-            publish(nearby);
-        }
+        Optional.ofNullable(local).ifPresent(LocalServices::poll);
         RemoteExport.PollResult result = source.poll(this::wakeUp);
         if (result != applied) {
             long now = nanoTime.getAsLong();
             services = result.applyTo(now - confirmedAt >= KEPT_FOR.toNanos() ? Map.of() : services);
             confirmedAt = result.status() == Status.WHOLE ? now : confirmedAt;
-            publish(nearby);
+            set(services);
             report(result);
             applied = result;
         }
         return result.status();
-    }
-
-    private void publish(Map<String, List<ServiceInstance>> nearby) {
-        Map<String, List<ServiceInstance>> all = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
-        all.putAll(nearby);
-        services.forEach(all::putIfAbsent);
-        set(all);
-        localServices = nearby;
     }
 
     private void report(RemoteExport.PollResult result) {

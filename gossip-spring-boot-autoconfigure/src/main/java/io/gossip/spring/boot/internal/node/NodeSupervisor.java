@@ -169,6 +169,9 @@ public final class NodeSupervisor implements SmartLifecycle, DisposableBean {
         boolean due = nanoTime.getAsLong() - lastAttempt >= pause;
         if (now == STOPPED || now == RESTARTING) {
             state = stop ? STOPPED : RESTARTING;
+            if (stop && node.isConnected()) { // the application has connected it, or the last attempt has failed
+                node.disconnect();
+            }
         } else if (now != RUNNING || membership != SerfState.ALIVE) {
             return;
         } else if (stop) {

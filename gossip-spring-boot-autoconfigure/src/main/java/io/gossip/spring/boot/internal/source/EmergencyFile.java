@@ -35,8 +35,6 @@ public final class EmergencyFile extends ListedSource {
 
     private static final Logger log = LoggerFactory.getLogger(EmergencyFile.class);
 
-    private static final String GRPC_PORT = "gRPC_port";
-
     /** The metadata that decides where calls go. Other values may be long or secret. */
     private static final Set<String> LOGGED_METADATA = Set.of("grpc_port", "zone", "weight", "hint");
 
@@ -149,17 +147,16 @@ public final class EmergencyFile extends ListedSource {
                     .count();
             if (lacking > 0) {
                 text.append(". gRPC calls cannot reach %d of the %d instances of %s, whose metadata lacks a valid %s"
-                        .formatted(lacking, instances.size(), Printable.of(service), GRPC_PORT));
+                        .formatted(lacking, instances.size(), Printable.of(service), EmergencyOrders.GRPC_PORT));
             }
         }
         return text.toString();
     }
 
     private static boolean hasGrpcPort(ServiceInstance instance) {
-        return instance.metadata().entrySet().stream()
-                .filter(entry -> entry.getKey().equalsIgnoreCase(GRPC_PORT)
-                        && entry.getValue().matches("\\d{1,5}"))
-                .map(entry -> Integer.parseInt(entry.getValue()))
+        return EmergencyOrders.grpcPorts(instance).stream()
+                .filter(port -> port.matches("\\d{1,5}"))
+                .map(Integer::parseInt)
                 .anyMatch(port -> port > 0 && port <= Address.MAX_PORT);
     }
 

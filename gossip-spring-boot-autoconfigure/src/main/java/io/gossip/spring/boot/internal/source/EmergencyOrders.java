@@ -5,8 +5,7 @@ import io.gossip.internal.ReportTags;
 import io.gossip.runtime.Printable;
 import io.gossip.spring.boot.internal.ListedServices;
 import java.io.IOException;
-import java.util.ArrayList;
-import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -26,8 +25,7 @@ public record EmergencyOrders(
 
     static final EmergencyOrders NONE = new EmergencyOrders(Map.of(), false, Map.of());
 
-    /** {@code suspected} is in the lists that the agent saves, and is ignored. */
-    private static final Set<String> FIELDS = Set.of("id", "host", "port", "secure", "suspected", "metadata");
+    static final String GRPC_PORT = "gRPC_port";
 
     /** @throws IOException with the place and the cause of a mistake */
     static EmergencyOrders parse(byte[] content) throws IOException {
@@ -63,29 +61,33 @@ public record EmergencyOrders(
     }
 
     private void add(String service, List<?> entries) throws IOException {
-        List<ServiceInstance> instances = new ArrayList<>();
         // The id alone may repeat in a saved list, because the cluster does not keep two members from using one.
-        Set<List<Object>> seen = new HashSet<>();
-        for (Object entry : entries) {
-            Map<String, Object> fields = ListedServices.asMap(entry);
+        Map<List<Object>, ServiceInstance> instances = new LinkedHashMap<>();
+        for (int i = 0; i < entries.size(); i++) {
+            Map<String, Object> fields = ListedServices.asMap(entries.get(i));
             List<String> unknown = fields == null
                     ? List.of()
                     : fields.keySet().stream()
-                            .filter(field -> !FIELDS.contains(field.toLowerCase(Locale.ROOT)))
+                            .filter(field -> !ListedServices.isFieldOfInstance(field))
                             .map(Printable::of)
                             .toList();
             try {
                 ServiceInstance instance = ListedServices.forCallers(
                         ListedServices.instance(service, fields, 0, EmergencyOrders::withoutReports));
-                if (fields != null && !(fields.getOrDefault("metadata", Map.of()) instanceof Map)) {
+                Object metadata = fields == null ? null : fields.get("metadata");
+                if (metadata != null && !(metadata instanceof Map) && !metadata.equals(List.of())) {
                     throw new IllegalArgumentException("its metadata is not an object, such as { \"zone\": \"a\" }");
                 }
-                if (!seen.add(List.of(instance.instanceId(), instance.host(), instance.port()))) {
-                    throw new IllegalArgumentException("it appears twice");
+                if (grpcPorts(instance).size() > 1) {
+                    throw new IllegalArgumentException(GRPC_PORT + " appears twice in its metadata");
                 }
-                instances.add(instance);
+                ServiceInstance twin =
+                        instances.put(List.of(instance.instanceId(), instance.host(), instance.port()), instance);
+                if (twin != null && !twin.equals(instance)) {
+                    throw new IllegalArgumentException("it appears twice, with different values");
+                }
             } catch (IllegalArgumentException e) {
-                throw new IOException("instance " + (instances.size() + 1) + " of " + Printable.of(service)
+                throw new IOException("instance " + (i + 1) + " of " + Printable.of(service)
                         + " is invalid: " + Printable.of(String.valueOf(e.getMessage()))
                         + (unknown.isEmpty() ? "" : ". It has the unknown field '" + unknown.get(0) + "'"));
             }
@@ -94,8 +96,17 @@ public record EmergencyOrders(
                     .add(Printable.of(service)));
         }
         if (!instances.isEmpty()) {
-            services.put(service, List.copyOf(instances));
+            services.put(service, List.copyOf(instances.values()));
         }
+    }
+
+    /** The different values of {@link #GRPC_PORT}, the one key of metadata whose case does not matter. */
+    static List<String> grpcPorts(ServiceInstance instance) {
+        return instance.metadata().entrySet().stream()
+                .filter(entry -> entry.getKey().equalsIgnoreCase(GRPC_PORT))
+                .map(Map.Entry::getValue)
+                .distinct()
+                .toList();
     }
 
     /** What an instance said of itself when the file was copied would never change again. */

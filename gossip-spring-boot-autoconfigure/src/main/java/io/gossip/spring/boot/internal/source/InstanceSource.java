@@ -13,6 +13,8 @@ public interface InstanceSource {
         CATALOG,
         /** The lists from before the node was stopped or replaced. */
         KEPT_LISTS,
+        /** The processes on a remote caller's machine, even if they stand at a breakpoint. */
+        LOCAL_PROCESS,
         /** The export in {@code gossip.remote.urls}. */
         REMOTE_CLUSTER
     }

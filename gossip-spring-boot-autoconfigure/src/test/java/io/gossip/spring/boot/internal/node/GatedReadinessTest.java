@@ -12,6 +12,7 @@ import org.springframework.boot.autoconfigure.availability.ApplicationAvailabili
 import org.springframework.boot.health.autoconfigure.actuate.endpoint.AvailabilityProbesAutoConfiguration;
 import org.springframework.boot.health.autoconfigure.actuate.endpoint.HealthEndpointAutoConfiguration;
 import org.springframework.boot.health.autoconfigure.registry.HealthContributorRegistryAutoConfiguration;
+import org.springframework.boot.test.context.FilteredClassLoader;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 
 class GatedReadinessTest {
@@ -24,6 +25,25 @@ class GatedReadinessTest {
                     HealthContributorRegistryAutoConfiguration.class,
                     HealthEndpointAutoConfiguration.class))
             .withBean(GossipBuilderCustomizer.class, () -> builder -> builder.connected(false));
+
+    @ParameterizedTest
+    @CsvSource({
+        "ready, org.springframework.boot.health, true",
+        "'', org.springframework.boot.health, false",
+        "ready, none, false"
+    })
+    void warnsIfActuatorIsMissing(String name, String hiddenPackage, boolean warns) {
+        String log = LoggedWarnings.of(
+                GossipAutoConfiguration.class,
+                () -> new ApplicationContextRunner()
+                        .withClassLoader(new FilteredClassLoader(hiddenPackage))
+                        .withConfiguration(AutoConfigurations.of(GossipAutoConfiguration.class))
+                        .withBean(GossipBuilderCustomizer.class, () -> builder -> builder.connected(false))
+                        .withPropertyValues("gossip.ready-members=" + name)
+                        .run(context -> assertThat(context).hasNotFailed()));
+
+        assertThat(log.contains("Add spring-boot-starter-actuator")).isEqualTo(warns);
+    }
 
     @ParameterizedTest
     @CsvSource({

@@ -135,6 +135,18 @@ class NodeSupervisorIT {
     }
 
     @Test
+    void stopsTheNodeAgainIfTheApplicationConnectsItDuringAnEmergency() throws IOException {
+        orderStop(true);
+        supervisor.check();
+        node.connect();
+
+        supervisor.check();
+
+        assertThat(node.isConnected()).isFalse();
+        assertThat(supervisor.state()).isEqualTo(ConnectionState.STOPPED);
+    }
+
+    @Test
     void neverBringsBackANodeThatHasLeft() throws IOException {
         node.leave().join();
         faults.runOutOfMemory();

@@ -121,6 +121,8 @@ class EmergencyFileTest {
                 "{'service':{'billing':[{'host':'h','port':1}]}}",
                 "{'services':{},'billing':[{'host':'h','port':1}]}",
                 "{'services':[]}",
+                "{'node':'stopped','services':null}",
+                "{'node':null}",
                 "{}{'node':'stopped'}",
                 "[]"
             })
@@ -157,11 +159,18 @@ class EmergencyFileTest {
             'b':[{'host':'h','port':1,'secure':'yes'}]          | neither true nor false
             'b':['h:1']                                         | instance 1 of b is invalid
             'b':[null]                                          | instance 1 of b is invalid
-            'b':[GOOD,GOOD]                                     | instance 2 of b is invalid: it appears twice
+            'b':[GOOD,{'host':'h','port':1,'secure':true}]      | instance 2 of b is invalid: it appears twice
             'b':[GOOD],'b':[]                                   | 'b' appears a second time at line 1, column 42
-            'b':[GOOD],' B':[GOOD]                              | 'B' appears a second time
+            'b':[GOOD],' b':[GOOD]                              | 'b' appears a second time
+            'b':[GOOD],'B':[GOOD],'B':[]                        | 'B' appears a second time
+            'b':[{'host':'h','port':1,'Host':'i'}]              | 'Host' appears a second time
             'b':[{'host':'h','port':1,'host':'i','port':2}]     | 'host' appears a second time
-            'b':[{'host':'h','port':1,'secure':null,'secure':true}] | 'secure' appears a second time
+            'b':[{'id':null,'host':'h','port':1,'id':'x'}]      | 'id' appears a second time
+            'b':null                                            | 'b' is null at line 1, column 14
+            'b':[{'host':'h','port':1,'secure':null}]           | 'secure' is null
+            'b':[{'host':'h','port':1,'metadata':null}]         | 'metadata' is null
+            'b':[{'host':'h','port':1,'metadata':{'k':null}}]   | 'k' is null
+            'b':[{'host':'h','port':1,'metadata':{'gRPC_port':1,'grpc_port':2}}] | gRPC_port appears twice
             'b':[{'host':'h','port':1,'metadata':{'k':1,'k':2}}] | 'k' appears a second time
             'b':[{'host':'h','port':1,'metadata':'zone=a'}]     | its metadata is not an object
             'b':[{'host':'h','port':1,'metadata':['zone']}]     | its metadata is not an object
@@ -183,9 +192,32 @@ class EmergencyFileTest {
         write("""
                 {'members':[{'tags':{'zone':'a','Zone':'b'}}], 'services':{'billing':[
                 {'id':'same','host':'a','port':1,'metadata':{'key':'1','Key':'2','large':'%s'}},
-                {'id':'same','host':'b','port':1}]}}""".formatted("x".repeat(20_000)));
+                {'id':'same','host':'b','port':1,'metadata':{'gRPC_port':'1','grpc_port':'1'}}]}}""".formatted("x".repeat(20_000)));
 
         assertThat(file.status()).endsWith("is in use: it lists billing (2)");
+    }
+
+    @Test
+    void joinsTheListsOfAServiceThatMembersSpellDifferently() throws IOException {
+        write("{'Billing':[{'host':'a','port':1}],'billing':[{'host':'b','port':1}]}");
+
+        assertThat(file.lists().get("Billing"))
+                .extracting(ServiceInstance::host)
+                .containsExactly("a", "b");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "'//':'one','//':'two'",
+                "'note':null",
+                "'metadata':[]",
+                "'id':null},{'host':'10.0.0.7','port':8080"
+            })
+    void acceptsWhatCannotBeMisread(String oddity) throws IOException {
+        write("{'billing':[{'host':'10.0.0.7','port':8080," + oddity + "}]}");
+
+        assertThat(listed()).containsExactly(BILLING);
     }
 
     @Test
