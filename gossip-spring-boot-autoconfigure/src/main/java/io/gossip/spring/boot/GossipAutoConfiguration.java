@@ -22,6 +22,7 @@ import io.gossip.spring.boot.internal.node.GatedReadiness;
 import io.gossip.spring.boot.internal.node.NodeSupervisor;
 import io.gossip.spring.boot.internal.source.CatalogSource;
 import io.gossip.spring.boot.internal.source.EmergencyFile;
+import io.gossip.spring.boot.internal.source.InstanceSource.Kind;
 import io.gossip.spring.boot.internal.source.InstanceSources;
 import io.gossip.spring.boot.internal.source.KeptLists;
 import io.gossip.transport.AddressLookup;
@@ -31,6 +32,7 @@ import io.gossip.wire.Compressor;
 import io.micrometer.observation.ObservationRegistry;
 import java.net.InetAddress;
 import java.time.Duration;
+import java.util.Map;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
@@ -321,12 +323,12 @@ public final class GossipAutoConfiguration {
         // Kept lists last until the node has company. That of a remote caller may stay alone, and they would hide the
         // export.
         KeptLists keptForCalls = settings.mode().remoteCaller() ? new KeptLists() : kept;
-        return new InstanceSources(
-                emergency,
-                new CatalogSource(catalog, () -> node.firstJoin(FIRST_JOIN_LIMIT)),
-                keptForCalls,
-                local,
-                remote);
+        return new InstanceSources(Map.of(
+                Kind.EMERGENCY_FILE, emergency,
+                Kind.CATALOG, new CatalogSource(catalog, () -> node.firstJoin(FIRST_JOIN_LIMIT)),
+                Kind.KEPT_LISTS, keptForCalls,
+                Kind.LOCAL_PROCESS, local,
+                Kind.REMOTE_CLUSTER, remote));
     }
 
     /** Not conditional on {@code gossip.ready-members}, which an application that was processed ahead of time gets later. */

@@ -13,11 +13,11 @@ import io.gossip.spring.boot.internal.source.InstanceSource.Kind;
 import io.gossip.spring.boot.internal.source.InstanceSources;
 import io.gossip.spring.boot.internal.source.ServiceLists;
 import java.io.UncheckedIOException;
-import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
@@ -142,28 +142,40 @@ final class ConfigServerLocator
         EmergencyOrders emergency = EmergencyFile.peek(settings.enabled() ? settings.emergencyFile() : null);
         AtomicReference<String> whyNone =
                 new AtomicReference<>("the emergency file stops the node, and does not list it");
-        List<InstanceSource> sources = new ArrayList<>();
-        sources.add(new EarlySource(Kind.EMERGENCY_FILE, whyNone::set, () -> ServiceLists.of(emergency.services())));
+        Map<Kind, InstanceSource> sources = new EnumMap<>(Kind.class);
+        sources.put(Kind.EMERGENCY_FILE, () -> ServiceLists.of(emergency.services()));
         if (!emergency.stopsNode()) {
-            sources.add(new EarlySource(Kind.CATALOG, whyNone::set, () -> {
+            sources.put(Kind.CATALOG, orNone(whyNone, () -> {
                 Catalog catalog = EarlyLookup.services(binder, serviceId);
                 whyNone.set("the cluster offers " + catalog.services());
                 return ServiceLists.of(catalog);
             }));
             if (EarlyLookup.asksRemoteCluster(settings)) {
-                sources.add(new EarlySource(Kind.REMOTE_CLUSTER, whyNone::set, () -> {
+                sources.put(Kind.REMOTE_CLUSTER, orNone(whyNone, () -> {
                     whyNone.set("the agents in gossip.remote.urls do not export it");
                     return ServiceLists.of(EarlyLookup.remote(binder));
                 }));
             }
         }
-        List<ServiceInstance> found = new InstanceSources(sources.toArray(InstanceSource[]::new))
+        List<ServiceInstance> found = new InstanceSources(sources)
                 .find(
                         serviceId,
                         (source, lists, service) -> lists.find(service).stream()
                                 .<ServiceInstance>map(GossipServiceInstance::new)
                                 .toList());
         return new Servers(found, String.valueOf(whyNone.get()));
+    }
+
+    /** A source that sends its request when it is read, and lists nothing if that fails. */
+    private static InstanceSource orNone(AtomicReference<String> whyNone, InstanceSource request) {
+        return () -> {
+            try {
+                return request.current();
+            } catch (UncheckedIOException e) {
+                whyNone.set(String.valueOf(e.getMessage()));
+                return ServiceLists.NONE;
+            }
+        };
     }
 
     private static Servers ownNode(ApplicationContext started, String serviceId) {
@@ -176,19 +188,4 @@ final class ConfigServerLocator
 
     /** The instances of a service, or why there are none. */
     private record Servers(List<ServiceInstance> instances, String whyNone) {}
-
-    /** A source that sends its request when it is read, and lists nothing if that fails. */
-    private record EarlySource(Kind kind, Consumer<String> failed, Supplier<ServiceLists> request)
-            implements InstanceSource {
-
-        @Override
-        public ServiceLists current() {
-            try {
-                return request.get();
-            } catch (UncheckedIOException e) {
-                failed.accept(String.valueOf(e.getMessage()));
-                return ServiceLists.NONE;
-            }
-        }
-    }
 }

@@ -72,7 +72,7 @@ public final class CatalogView {
      * @param catalog the services of the cluster
      */
     public CatalogView(ServiceCatalog catalog) {
-        this(new InstanceSources(new CatalogSource(catalog, () -> CompletableFuture.completedFuture(null))));
+        this(new InstanceSources(Map.of(Kind.CATALOG, new CatalogSource(catalog, () -> CatalogSource.ANSWERED))));
     }
 
     CatalogView(InstanceSources sources) {

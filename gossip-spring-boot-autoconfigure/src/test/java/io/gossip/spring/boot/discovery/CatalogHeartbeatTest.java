@@ -10,6 +10,7 @@ import io.gossip.serf.MemberStatus;
 import io.gossip.spring.boot.Members;
 import io.gossip.spring.boot.internal.ReportsChangedEvent;
 import io.gossip.spring.boot.internal.SelfReport;
+import io.gossip.spring.boot.internal.source.InstanceSource.Kind;
 import io.gossip.spring.boot.internal.source.InstanceSources;
 import io.gossip.spring.boot.internal.source.KeptLists;
 import java.util.List;
@@ -43,7 +44,7 @@ class CatalogHeartbeatTest {
     private final KeptLists kept = new KeptLists();
     private final CatalogHeartbeat heartbeat = new CatalogHeartbeat(
             catalog,
-            new InstanceSources(kept),
+            new InstanceSources(Map.of(Kind.KEPT_LISTS, kept)),
             subscriber -> {
                 subscribers.add(subscriber);
                 return () -> subscribers.remove(subscriber);

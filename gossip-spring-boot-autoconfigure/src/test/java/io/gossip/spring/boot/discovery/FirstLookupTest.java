@@ -8,6 +8,7 @@ import io.gossip.discovery.ServiceCatalog;
 import io.gossip.serf.Member;
 import io.gossip.spring.boot.Members;
 import io.gossip.spring.boot.internal.source.CatalogSource;
+import io.gossip.spring.boot.internal.source.InstanceSource.Kind;
 import io.gossip.spring.boot.internal.source.InstanceSources;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import java.net.URI;
@@ -32,8 +33,8 @@ class FirstLookupTest {
 
     private final CompletableFuture<Void> join = new CompletableFuture<>();
     private volatile List<Member> members = List.of();
-    private final CatalogView view =
-            new CatalogView(new InstanceSources(new CatalogSource(new ServiceCatalog(() -> members), () -> join)));
+    private final CatalogView view = new CatalogView(new InstanceSources(
+            Map.of(Kind.CATALOG, new CatalogSource(new ServiceCatalog(() -> members), () -> join))));
 
     private final DiscoveryClient union = new UnionDiscoveryClient(
             view, () -> members, new ArrayList<>(), true, any -> false, ServiceIdSpelling.AS_OFFERED);

@@ -12,7 +12,7 @@ import io.gossip.serf.MemberStatus;
 import io.gossip.spring.boot.Members;
 import io.gossip.spring.boot.internal.source.CatalogSource;
 import io.gossip.spring.boot.internal.source.EmergencyFile;
-import io.gossip.spring.boot.internal.source.InstanceSource;
+import io.gossip.spring.boot.internal.source.InstanceSource.Kind;
 import io.gossip.spring.boot.internal.source.InstanceSources;
 import io.gossip.spring.boot.internal.source.KeptLists;
 import io.gossip.spring.boot.internal.source.ListedSource;
@@ -82,13 +82,16 @@ class RegistriesTest {
     void aRemoteListServesWhatNoMemberOffersOnceTheNodeHasJoined() {
         CompletableFuture<Void> join = new CompletableFuture<>();
         var far = List.of(new io.gossip.discovery.ServiceInstance("far", "any", "far", 80, false, Map.of(), ""));
-        ListedSource remote = new ListedSource(InstanceSource.Kind.REMOTE_CLUSTER) {
+        ListedSource remote = new ListedSource() {
             {
                 set(Map.of("billing", far, "shop", far));
             }
         };
-        CatalogView view = new CatalogView(
-                new InstanceSources(new CatalogSource(new ServiceCatalog(() -> members), () -> join), remote));
+        CatalogView view = new CatalogView(new InstanceSources(Map.of(
+                Kind.CATALOG,
+                new CatalogSource(new ServiceCatalog(() -> members), () -> join),
+                Kind.REMOTE_CLUSTER,
+                remote)));
         assertThat(view.instances("shop"))
                 .as("a copy on this machine may turn up")
                 .isEmpty();
@@ -105,9 +108,7 @@ class RegistriesTest {
     void theEmergencyFileReplacesAListThatWasLookedUpBefore(@TempDir Path folder) throws IOException {
         Path file = folder.resolve("file");
         emergency = new EmergencyFile(file.toString(), kept);
-        CatalogView view = new CatalogView(new InstanceSources(
-                emergency,
-                new CatalogSource(new ServiceCatalog(() -> members), () -> CompletableFuture.completedFuture(null))));
+        CatalogView view = view();
         assertThat(view.instances("billing")).isSameAs(view.instances("billing"));
 
         Files.writeString(file, "{ \"billing\": [ { \"host\": \"b\", \"port\": 81 } ] }");
@@ -249,16 +250,18 @@ class RegistriesTest {
 
     private Registries with(Executor executor, Fake... others) {
         return new Registries(
-                new CatalogView(new InstanceSources(
-                        emergency,
-                        kept,
-                        new CatalogSource(
-                                new ServiceCatalog(() -> members), () -> CompletableFuture.completedFuture(null)))),
+                view(),
                 () -> members,
                 Arrays.stream(others)
                         .map(other -> new OtherRegistry(other, other::getOrder, false, true, executor, () -> now))
                         .toList(),
                 service -> failsOver);
+    }
+
+    private CatalogView view() {
+        CatalogSource catalog = new CatalogSource(new ServiceCatalog(() -> members), () -> CatalogSource.ANSWERED);
+        return new CatalogView(new InstanceSources(
+                Map.of(Kind.EMERGENCY_FILE, emergency, Kind.CATALOG, catalog, Kind.KEPT_LISTS, kept)));
     }
 
     private static List<String> uris(Registries registries) {

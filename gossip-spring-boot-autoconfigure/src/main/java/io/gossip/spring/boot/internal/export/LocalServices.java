@@ -86,7 +86,6 @@ public final class LocalServices extends ListedSource {
 
     /** Lists nothing until it is polled. */
     public LocalServices(GossipNode node) {
-        super(Kind.LOCAL_PROCESS);
         this.node = node;
     }
 

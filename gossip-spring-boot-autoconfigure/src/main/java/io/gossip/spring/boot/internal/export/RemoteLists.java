@@ -42,7 +42,6 @@ public final class RemoteLists extends ListedSource {
 
     /** @param export null if the application calls no cluster from outside */
     public RemoteLists(@Nullable RemoteExport export, LongSupplier nanoTime) {
-        super(Kind.REMOTE_CLUSTER);
         this.export = export;
         this.nanoTime = nanoTime;
         this.confirmedAt = nanoTime.getAsLong();

@@ -20,11 +20,6 @@ public final class CatalogSource implements InstanceSource {
     }
 
     @Override
-    public Kind kind() {
-        return Kind.CATALOG;
-    }
-
-    @Override
     @SuppressWarnings("ReferenceEquality") // a catalog stays the same object until it changes
     public ServiceLists current() {
         Catalog now = catalog.current();

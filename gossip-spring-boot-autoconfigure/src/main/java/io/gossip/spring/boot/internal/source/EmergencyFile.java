@@ -47,7 +47,6 @@ public final class EmergencyFile extends ListedSource {
 
     /** @param name null if the application has no such file */
     public EmergencyFile(@Nullable String name, KeptLists kept) {
-        super(Kind.EMERGENCY_FILE);
         this.path = name == null ? null : Path.of(name).toAbsolutePath();
         this.kept = kept;
         if (path != null) {

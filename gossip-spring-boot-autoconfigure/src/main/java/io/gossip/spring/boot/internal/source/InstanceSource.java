@@ -1,8 +1,10 @@
 package io.gossip.spring.boot.internal.source;
 
+import io.gossip.runtime.Subscription;
 import java.util.concurrent.CompletableFuture;
 
 /** Lists the instances of services. Readers take no lock. */
+@FunctionalInterface
 public interface InstanceSource {
 
     /** The order of the sources. The first one that has an instance of a service supplies the whole list. */
@@ -19,13 +21,19 @@ public interface InstanceSource {
         REMOTE_CLUSTER
     }
 
-    Kind kind();
+    /** The first answer of a source that has nothing to wait for. */
+    CompletableFuture<?> ANSWERED = CompletableFuture.completedFuture(null);
 
     /** The same object until a list changes. */
     ServiceLists current();
 
     /** Completes soon, when the lists are no longer empty merely because the source has just started. */
     default CompletableFuture<?> firstAnswer() {
-        return CompletableFuture.completedFuture(null);
+        return ANSWERED;
+    }
+
+    /** Adds a listener, which must not block. The catalog does not call it, because it follows the members. */
+    default Subscription onChange(Runnable listener) {
+        return () -> {};
     }
 }

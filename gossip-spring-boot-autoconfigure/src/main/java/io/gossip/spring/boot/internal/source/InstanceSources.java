@@ -2,7 +2,6 @@ package io.gossip.spring.boot.internal.source;
 
 import io.gossip.runtime.Subscription;
 import io.gossip.spring.boot.internal.source.InstanceSource.Kind;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -12,7 +11,6 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -20,6 +18,7 @@ import org.slf4j.LoggerFactory;
  * Asks the sources in {@linkplain Kind their order}. A source is not read if an earlier one has the service, so the
  * emergency file works even if the catalog fails.
  */
+@SuppressWarnings("ReferenceEquality") // empty lists are the object ServiceLists.NONE
 public final class InstanceSources {
 
     private static final Logger log = LoggerFactory.getLogger(InstanceSources.class);
@@ -30,54 +29,47 @@ public final class InstanceSources {
         List<T> read(Kind source, ServiceLists lists, String service);
     }
 
-    private final InstanceSource[] sources;
-    private final Kind[] kinds;
-    private final @Nullable ListedSource emergencyFile;
-    private final @Nullable CatalogSource catalog;
+    private static final Kind[] ORDER = Kind.values();
+    private static final InstanceSource ABSENT = () -> ServiceLists.NONE;
 
-    public InstanceSources(InstanceSource... sources) {
-        this.sources = Stream.of(sources)
-                .sorted(Comparator.comparing(InstanceSource::kind))
-                .toArray(InstanceSource[]::new);
-        this.kinds = Stream.of(this.sources).map(InstanceSource::kind).toArray(Kind[]::new);
-        boolean hasFile = kinds[0] == Kind.EMERGENCY_FILE;
-        this.emergencyFile = hasFile && this.sources[0] instanceof ListedSource file ? file : null;
-        int next = emergencyFile == null ? 0 : 1;
-        this.catalog = next < kinds.length && this.sources[next] instanceof CatalogSource own ? own : null;
+    /** One for each kind, in their order. */
+    private final InstanceSource[] sources;
+
+    private final InstanceSource emergencyFile;
+    private final InstanceSource catalog;
+
+    public InstanceSources(Map<Kind, InstanceSource> byKind) {
+        this.sources =
+                Stream.of(ORDER).map(kind -> byKind.getOrDefault(kind, ABSENT)).toArray(InstanceSource[]::new);
+        this.emergencyFile = byKind.getOrDefault(Kind.EMERGENCY_FILE, ABSENT);
+        this.catalog = byKind.getOrDefault(Kind.CATALOG, ABSENT);
     }
 
     /** The catalog's lists if no source before it lists anything, and otherwise none. Quicker than {@link #find}. */
-    @SuppressWarnings("ReferenceEquality") // empty lists are always this object
     public ServiceLists leadingCatalog() {
-        return catalog != null && (emergencyFile == null || emergencyFile.current() == ServiceLists.NONE)
-                ? catalog.current()
-                : ServiceLists.NONE;
+        return emergencyFile.current() == ServiceLists.NONE ? catalog.current() : ServiceLists.NONE;
     }
 
     /** The list of the first source that has the service; empty if none has. */
     public <T> List<T> find(String service, ListReader<T> reader) {
-        return find(service, reader, sources.length);
+        for (int i = 0; i < ORDER.length; i++) {
+            List<T> found = read(ORDER[i], sources[i].current(), service, reader);
+            // Until the node has joined, a copy of a remote service may still turn up on this machine.
+            if (!found.isEmpty()
+                    && (ORDER[i] != Kind.REMOTE_CLUSTER || firstAnswer().isDone())) {
+                return found;
+            }
+        }
+        return List.of();
     }
 
     /** The list that also replaces those of other registries; empty if there is none. */
     public <T> List<T> findOverride(String service, ListReader<T> reader) {
-        return find(service, reader, kinds[0] == Kind.EMERGENCY_FILE ? 1 : 0);
+        return read(Kind.EMERGENCY_FILE, emergencyFile.current(), service, reader);
     }
 
-    @SuppressWarnings("ReferenceEquality") // just a shortcut
-    private <T> List<T> find(String service, ListReader<T> reader, int count) {
-        for (int i = 0; i < count; i++) {
-            ServiceLists lists = sources[i].current();
-            if (lists != ServiceLists.NONE) {
-                List<T> found = reader.read(kinds[i], lists, service);
-                // Until the node has joined, a copy of a remote service may still turn up on this machine.
-                if (!found.isEmpty()
-                        && (kinds[i] != Kind.REMOTE_CLUSTER || firstAnswer().isDone())) {
-                    return found;
-                }
-            }
-        }
-        return List.of();
+    private static <T> List<T> read(Kind source, ServiceLists lists, String service, ListReader<T> reader) {
+        return lists == ServiceLists.NONE ? List.of() : reader.read(source, lists, service);
     }
 
     /**
@@ -89,11 +81,11 @@ public final class InstanceSources {
         Set<String> others = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
         List<String> offered = List.of();
         boolean emergency = false;
-        for (InstanceSource source : sources) {
+        for (int i = 0; i < ORDER.length; i++) {
             try {
-                List<String> names = reader.apply(source.kind(), source.current());
-                emergency |= source.kind() == Kind.EMERGENCY_FILE && !names.isEmpty();
-                if (source.kind() == Kind.CATALOG) {
+                List<String> names = reader.apply(ORDER[i], sources[i].current());
+                emergency |= ORDER[i] == Kind.EMERGENCY_FILE && !names.isEmpty();
+                if (ORDER[i] == Kind.CATALOG) {
                     offered = names;
                 } else {
                     others.addAll(names);
@@ -135,10 +127,8 @@ public final class InstanceSources {
 
     /** Adds a listener, which must not block, for the sources beside the catalog. The catalog follows the members. */
     public Subscription onListsChanged(Runnable listener) {
-        List<Subscription> subscriptions = Stream.of(sources)
-                .filter(ListedSource.class::isInstance)
-                .map(source -> ((ListedSource) source).onChange(listener))
-                .toList();
+        List<Subscription> subscriptions =
+                Stream.of(sources).map(source -> source.onChange(listener)).toList();
         return () -> subscriptions.forEach(Subscription::close);
     }
 }

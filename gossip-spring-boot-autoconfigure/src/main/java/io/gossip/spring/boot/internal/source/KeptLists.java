@@ -12,10 +12,6 @@ import java.util.TreeMap;
  */
 public final class KeptLists extends ListedSource {
 
-    public KeptLists() {
-        super(Kind.KEPT_LISTS);
-    }
-
     /** Keeps the lists of a node that is about to stop. Those of the emergency file are better, and stay. */
     public synchronized void keep(Catalog catalog) {
         Map<String, List<ServiceInstance>> kept = copy();

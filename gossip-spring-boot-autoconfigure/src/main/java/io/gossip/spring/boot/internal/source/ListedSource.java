@@ -9,19 +9,9 @@ import java.util.concurrent.CopyOnWriteArrayList;
 /** A source beside the catalog, which holds its lists itself and reports their changes. */
 public class ListedSource implements InstanceSource {
 
-    private final Kind kind;
     private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
     private volatile Map<String, List<ServiceInstance>> lists = Map.of();
     private volatile ServiceLists current = ServiceLists.NONE;
-
-    public ListedSource(Kind kind) {
-        this.kind = kind;
-    }
-
-    @Override
-    public final Kind kind() {
-        return kind;
-    }
 
     @Override
     public final ServiceLists current() {
@@ -33,7 +23,7 @@ public class ListedSource implements InstanceSource {
         return lists;
     }
 
-    /** Adds a listener, which must not block. */
+    @Override
     public final Subscription onChange(Runnable listener) {
         listeners.add(listener);
         return () -> listeners.remove(listener);

@@ -18,24 +18,40 @@ import org.junit.jupiter.api.Test;
 
 class InstanceSourcesTest {
 
-    private final ListedSource emergency = new ListedSource(Kind.EMERGENCY_FILE);
-    private final ListedSource kept = new ListedSource(Kind.KEPT_LISTS);
-    private final ListedSource remote = new ListedSource(Kind.REMOTE_CLUSTER);
+    private final ListedSource emergency = new ListedSource();
+    private final ListedSource kept = new ListedSource();
+    private final ListedSource local = new ListedSource();
+    private final ListedSource remote = new ListedSource();
     private final CompletableFuture<Void> join = new CompletableFuture<>();
     private List<Member> members = List.of(offering("a"), offering("b"));
 
-    private final InstanceSources sources = new InstanceSources(
-            remote, kept, new CatalogSource(new ServiceCatalog(() -> members), () -> join), emergency);
+    private final InstanceSources sources = new InstanceSources(Map.of(
+            Kind.REMOTE_CLUSTER, remote,
+            Kind.LOCAL_PROCESS, local,
+            Kind.KEPT_LISTS, kept,
+            Kind.CATALOG, new CatalogSource(new ServiceCatalog(() -> members), () -> join),
+            Kind.EMERGENCY_FILE, emergency));
 
     @Test
     void theFirstSourceThatHasAServiceSuppliesItInAnySpelling() {
         list(emergency, "A");
         list(kept, "a", "B", "c");
-        list(remote, "a", "b", "C", "d");
+        list(local, "a", "b", "C", "d");
+        list(remote, "a", "b", "C", "D", "e");
         join.complete(null);
 
         assertThat(sources.describe())
-                .isEqualTo(Map.of("a", "emergency-file", "b", "catalog", "c", "kept-lists", "d", "remote-cluster"));
+                .isEqualTo(Map.of(
+                        "a",
+                        "emergency-file",
+                        "b",
+                        "catalog",
+                        "c",
+                        "kept-lists",
+                        "d",
+                        "local-process",
+                        "e",
+                        "remote-cluster"));
     }
 
     @Test
