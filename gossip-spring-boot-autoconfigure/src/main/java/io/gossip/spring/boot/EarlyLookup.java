@@ -68,7 +68,7 @@ public final class EarlyLookup {
                 GossipProperties.of(binder).remote(),
                 (name, client) -> client.use(NodeCertificate.bundle(RemoteCluster.BUNDLE, name, binder)));
         try {
-            return export.download(Map.of());
+            return export.download();
         } catch (IOException e) {
             throw new UncheckedIOException("no agent in gossip.remote.urls answers: " + e.getMessage(), e);
         } finally {

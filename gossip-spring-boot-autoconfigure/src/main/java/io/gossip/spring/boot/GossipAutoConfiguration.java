@@ -302,7 +302,7 @@ public final class GossipAutoConfiguration {
                         settings.properties().remote(),
                         (name, client) -> client.follow(
                                 bundles.getIfAvailable(DefaultSslBundleRegistry::new), RemoteCluster.BUNDLE, name));
-        RemoteLists remote = new RemoteLists(export, System::nanoTime);
+        RemoteLists remote = new RemoteLists(export);
         remote.alsoPoll(local);
         if (supervisor.connectsAtOnce()) {
             remote.start();

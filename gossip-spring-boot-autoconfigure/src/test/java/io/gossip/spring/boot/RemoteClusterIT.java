@@ -264,10 +264,10 @@ class RemoteClusterIT {
         GossipProperties.Remote settings = new GossipProperties.Remote(List.of(url), "sesame'", "test");
         RemoteExport export = RemoteCluster.connect(settings, (name, client) -> client.use(bundle));
         try {
-            assertThat(export.download(Map.of())).containsOnlyKeys("billing");
+            assertThat(export.download()).containsOnlyKeys("billing");
             agent.stop(0);
             export.close();
-            assertThatIOException().isThrownBy(() -> export.download(Map.of())).withMessageContaining(url);
+            assertThatIOException().isThrownBy(export::download).withMessageContaining(url);
         } finally {
             export.close();
         }

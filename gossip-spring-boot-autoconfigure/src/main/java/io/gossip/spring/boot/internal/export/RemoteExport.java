@@ -26,6 +26,9 @@ public final class RemoteExport implements ExportPoller.Receiver<Map<String, Lis
      */
     static final ExportPoller.Pace PACE = new ExportPoller.Pace(false, Duration.ofSeconds(4), Duration.ofSeconds(15));
 
+    /** Counted from the last whole list, as for an import. By then, other programs may have got the addresses. */
+    static final Duration KEPT_FOR = Duration.ofHours(1);
+
     /** Longer than any request. */
     private static final Duration DOWNLOAD_TIMEOUT = Duration.ofSeconds(30);
 
@@ -39,23 +42,17 @@ public final class RemoteExport implements ExportPoller.Receiver<Map<String, Lis
     }
 
     /**
-     * The outcome of the latest requests.
+     * The outcome of the requests so far.
      *
-     * @param exports the whole export, or all partial ones
+     * @param services the lists by names that ignore case; none is empty
      * @param problems why each URL has sent no whole export
      */
-    record PollResult(Status status, List<Map<String, List<ServiceInstance>>> exports, String problems) {
-
-        static final PollResult NONE = new PollResult(Status.PENDING, List.of(), "");
-
-        /** Returns lists by names that ignore case. None is empty. A partial export removes no known instance. */
-        Map<String, List<ServiceInstance>> applyTo(Map<String, List<ServiceInstance>> known) {
-            return status == Status.WHOLE ? exports.get(0) : exports.stream().reduce(known, RemoteExport::union);
-        }
-    }
+    record PollResult(Status status, Map<String, List<ServiceInstance>> services, String problems) {}
 
     private final ExportPoller<?> poller;
-    private volatile PollResult result = PollResult.NONE;
+    private final LongSupplier nanoTime;
+    private volatile PollResult result = new PollResult(Status.PENDING, Map.of(), "");
+    private long confirmedAt;
 
     /** Ends the pause of whoever calls {@link #poll}, so that neither the next step nor a result waits for it. */
     private volatile Runnable wakeUp = () -> {};
@@ -67,6 +64,8 @@ public final class RemoteExport implements ExportPoller.Receiver<Map<String, Lis
             wakeUp.run();
         });
         this.poller = new ExportPoller<>(urls, exporters, PACE, this, wakingUp, nanoTime);
+        this.nanoTime = nanoTime;
+        this.confirmedAt = nanoTime.getAsLong();
     }
 
     /**
@@ -81,11 +80,11 @@ public final class RemoteExport implements ExportPoller.Receiver<Map<String, Lis
     }
 
     /**
-     * Waits until one agent has sent a whole export, or all have answered, and {@linkplain PollResult#applyTo applies} that.
+     * Waits until one agent has sent a whole export, or all have answered, and returns the lists.
      *
      * @throws IOException with the reason for each URL, if no agent sends a list
      */
-    public Map<String, List<ServiceInstance>> download(Map<String, List<ServiceInstance>> known) throws IOException {
+    public Map<String, List<ServiceInstance>> download() throws IOException {
         Semaphore progress = new Semaphore(0);
         long end = System.nanoTime() + DOWNLOAD_TIMEOUT.toNanos();
         try {
@@ -99,7 +98,7 @@ public final class RemoteExport implements ExportPoller.Receiver<Map<String, Lis
             if (now.status == Status.FAILED) {
                 throw new IOException(now.problems);
             }
-            return now.applyTo(known);
+            return now.services;
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new InterruptedIOException("interrupted");
@@ -109,21 +108,26 @@ public final class RemoteExport implements ExportPoller.Receiver<Map<String, Lis
     /** Closes all connections. Any thread may call this, and a later poll connects again. */
     public void close() {
         poller.close();
-        result = PollResult.NONE;
+        result = new PollResult(Status.PENDING, result.services, "");
     }
 
     @Override
     public void onWhole(Map<String, List<ServiceInstance>> export, boolean unchanged, String exporter) {
-        result = new PollResult(Status.WHOLE, List.of(export), "");
+        confirmedAt = nanoTime.getAsLong();
+        result = new PollResult(Status.WHOLE, export, "");
     }
 
+    /** A partial export removes no known instance. */
     @Override
     public void onProblem(
             List<ExportPoller.Received<Map<String, List<ServiceInstance>>>> partial,
             List<ExportPoller.Problem> problems) {
+        boolean outdated = nanoTime.getAsLong() - confirmedAt >= KEPT_FOR.toNanos();
         result = new PollResult(
                 problems.isEmpty() ? Status.PENDING : partial.isEmpty() ? Status.FAILED : Status.PARTIAL,
-                partial.stream().map(ExportPoller.Received::export).toList(),
+                partial.stream()
+                        .map(ExportPoller.Received::export)
+                        .reduce(outdated ? Map.of() : result.services, RemoteExport::union),
                 problems.stream()
                         .map(one -> one.url() + ": " + one.reason())
                         .distinct()

@@ -1,16 +1,12 @@
 package io.gossip.spring.boot.internal.export;
 
-import io.gossip.discovery.ServiceInstance;
 import io.gossip.spring.boot.internal.Poller;
 import io.gossip.spring.boot.internal.export.RemoteExport.Status;
 import io.gossip.spring.boot.internal.source.ListedSource;
 import java.time.Duration;
-import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -24,27 +20,19 @@ public final class RemoteLists extends ListedSource {
     /** How long look-ups wait for the first answer. */
     private static final Duration FIRST_WAIT = Duration.ofSeconds(5);
 
-    /** Counted from the last whole list, as for an import. By then, other programs may have got the addresses. */
-    static final Duration KEPT_FOR = Duration.ofHours(1);
-
     private static final Logger log = LoggerFactory.getLogger(RemoteLists.class);
 
     private final @Nullable RemoteExport export;
-    private final LongSupplier nanoTime;
     private volatile CompletableFuture<Boolean> firstAnswer = CompletableFuture.completedFuture(true);
     private volatile @Nullable String trouble;
     private volatile @Nullable Poller poller;
     private @Nullable LocalServices local;
-    private long confirmedAt;
-    private RemoteExport.PollResult applied = RemoteExport.PollResult.NONE;
+    private RemoteExport.@Nullable PollResult applied;
     private Status logged = Status.PENDING;
-    private Map<String, List<ServiceInstance>> services = Map.of();
 
     /** @param export null if the application calls no cluster from outside */
-    public RemoteLists(@Nullable RemoteExport export, LongSupplier nanoTime) {
+    public RemoteLists(@Nullable RemoteExport export) {
         this.export = export;
-        this.nanoTime = nanoTime;
-        this.confirmedAt = nanoTime.getAsLong();
     }
 
     @Override
@@ -104,10 +92,7 @@ public final class RemoteLists extends ListedSource {
         Optional.ofNullable(local).ifPresent(LocalServices::poll);
         RemoteExport.PollResult result = source.poll(this::wakeUp);
         if (result != applied) {
-            long now = nanoTime.getAsLong();
-            services = result.applyTo(now - confirmedAt >= KEPT_FOR.toNanos() ? Map.of() : services);
-            confirmedAt = result.status() == Status.WHOLE ? now : confirmedAt;
-            set(services);
+            set(result.services());
             report(result);
             applied = result;
         }
@@ -125,16 +110,16 @@ public final class RemoteLists extends ListedSource {
             default -> null;
         };
         if (status != logged && status == Status.WHOLE) {
-            log.info("The cluster in gossip.remote.urls offers {} services", services.size());
+            log.info("The cluster in gossip.remote.urls offers {} services", lists().size());
         } else if (status != logged && status == Status.PARTIAL) {
             log.warn(
                     "Cannot get the whole list from gossip.remote.urls, and will keep trying. The agents are starting,"
                             + " are cut off, or have seen no instance of a service that they export. Known services: {}",
-                    services.size());
+                    lists().size());
         } else if (status != logged) {
             log.warn(
                     "Cannot read the services from gossip.remote.urls, and will keep trying{}: {}",
-                    services.isEmpty() ? "" : ". The last lists stay in use for an hour",
+                    lists().isEmpty() ? "" : ". The last lists stay in use for an hour",
                     trouble);
         }
         logged = status;

@@ -38,7 +38,7 @@ class RemoteListsTest implements Exporters {
 
     private final RemoteExport export =
             new RemoteExport(List.of(URI.create("https://a"), URI.create("https://b")), this, jobs::add, () -> nanos);
-    private final RemoteLists remote = new RemoteLists(export, () -> nanos);
+    private final RemoteLists remote = new RemoteLists(export);
 
     @Test
     void followsOneAgentAndChangesToAnotherInTheSamePoll() {
@@ -100,7 +100,7 @@ class RemoteListsTest implements Exporters {
         poll();
         answers.put("a", new Download(null, json("{'live':" + billing("new") + "}"), false));
 
-        assertThat(pollAfter(RemoteLists.KEPT_FOR.minusSeconds(1))).containsExactly("old", "new");
+        assertThat(pollAfter(RemoteExport.KEPT_FOR.minusSeconds(1))).containsExactly("old", "new");
         assertThat(remote.trouble()).contains("may be missing instances");
         assertThat(poll()).containsExactly("new");
     }
@@ -112,7 +112,7 @@ class RemoteListsTest implements Exporters {
         answers.clear();
 
         assertThat(LoggedWarnings.of(RemoteLists.class, this::poll)).contains("https://a: refused; https://b: refused");
-        nanos += RemoteLists.KEPT_FOR.minus(LONG_PAUSE.multipliedBy(2)).toNanos() - 1;
+        nanos += RemoteExport.KEPT_FOR.minus(LONG_PAUSE.multipliedBy(2)).toNanos() - 1;
         assertThat(LoggedWarnings.of(RemoteLists.class, () -> assertThat(poll()).containsExactly("1")))
                 .isEmpty();
         assertThat(poll()).isEmpty();

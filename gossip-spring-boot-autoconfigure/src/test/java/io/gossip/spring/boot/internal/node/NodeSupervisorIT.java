@@ -52,7 +52,7 @@ class NodeSupervisorIT {
                 Duration.ofSeconds(5),
                 emergency,
                 kept,
-                () -> new RemoteLists(null, () -> nanos),
+                () -> new RemoteLists(null),
                 () -> nanos);
         soon().until(() -> node.catalog().services().contains("billing"));
     }
