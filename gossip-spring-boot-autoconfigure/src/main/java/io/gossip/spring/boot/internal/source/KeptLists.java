@@ -5,6 +5,7 @@ import io.gossip.discovery.ServiceInstance;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 
 /**
  * A node that starts again knows no member at first, and the other nodes may still be stopped. So the lists from before
@@ -13,33 +14,28 @@ import java.util.TreeMap;
 public final class KeptLists extends ListedSource {
 
     /** Keeps the lists of a node that is about to stop. Those of the emergency file are better, and stay. */
-    public synchronized void keep(Catalog catalog) {
-        Map<String, List<ServiceInstance>> kept = copy();
-        catalog.services().forEach(service -> kept.putIfAbsent(service, catalog.instances(service)));
-        set(kept);
+    public void keep(Catalog catalog) {
+        edit(kept -> catalog.services().forEach(service -> kept.putIfAbsent(service, catalog.instances(service))));
     }
 
     /** Keeps the lists of an emergency file that stops the node, which are still needed when the file is gone. */
-    synchronized void overwrite(Map<String, List<ServiceInstance>> better) {
-        Map<String, List<ServiceInstance>> kept = copy();
-        kept.putAll(better);
-        set(kept);
+    void overwrite(Map<String, List<ServiceInstance>> better) {
+        edit(kept -> kept.putAll(better));
     }
 
     /** Drops the lists of the services that the cluster offers again. */
-    public synchronized void release(Catalog catalog) {
-        Map<String, List<ServiceInstance>> kept = copy();
-        catalog.services().forEach(kept::remove);
-        set(kept);
+    public void release(Catalog catalog) {
+        edit(kept -> catalog.services().forEach(kept::remove));
     }
 
-    public synchronized void releaseAll() {
-        set(Map.of());
+    public void releaseAll() {
+        edit(Map::clear);
     }
 
-    private Map<String, List<ServiceInstance>> copy() {
+    private synchronized void edit(Consumer<Map<String, List<ServiceInstance>>> change) {
         Map<String, List<ServiceInstance>> kept = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
         kept.putAll(lists());
-        return kept;
+        change.accept(kept);
+        set(kept);
     }
 }
