@@ -98,11 +98,7 @@ public final class NodeSupervisor implements SmartLifecycle, DisposableBean {
         this.remote = SingletonSupplier.of(remote);
         this.nanoTime = nanoTime;
         this.lastAttempt = nanoTime.getAsLong();
-        this.state = switch (mode.connects()) {
-            case NOW -> emergency.stopsNode() ? WAITING : RUNNING;
-            case LATER -> WAITING;
-            case NEVER -> OFFLINE;
-        };
+        this.state = mode.initialState() == RUNNING && emergency.stopsNode() ? WAITING : mode.initialState();
     }
 
     /** Whether the starter's node opens its sockets when it is built. */

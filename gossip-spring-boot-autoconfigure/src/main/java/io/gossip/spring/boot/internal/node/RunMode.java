@@ -1,5 +1,9 @@
 package io.gossip.spring.boot.internal.node;
 
+import static io.gossip.spring.boot.internal.node.ConnectionState.OFFLINE;
+import static io.gossip.spring.boot.internal.node.ConnectionState.RUNNING;
+import static io.gossip.spring.boot.internal.node.ConnectionState.WAITING;
+
 import java.util.List;
 import org.springframework.context.aot.AbstractAotProcessor;
 import org.springframework.context.support.DefaultLifecycleProcessor;
@@ -8,20 +12,12 @@ import org.springframework.core.SpringProperties;
 /**
  * The kind of run, which does not change while the application runs.
  *
- * @param connects when the node opens its sockets
+ * @param initialState {@code RUNNING} if the node connects when its bean is created; {@code WAITING} for a checkpoint
+ *     on refresh, which allows no open sockets; {@code OFFLINE} for a training run, the processing ahead of time, or a
+ *     processed application in which Gossip is disabled
  * @param remoteCaller whether the application calls a cluster from outside, while its node stays on this machine
  */
-public record RunMode(Connects connects, boolean remoteCaller) {
-
-    /** When the node opens its sockets. */
-    public enum Connects {
-        /** When its bean is created. */
-        NOW,
-        /** When the context starts, because a checkpoint on refresh allows no open sockets. */
-        LATER,
-        /** A training run, the processing ahead of time, or a processed application in which Gossip is disabled. */
-        NEVER
-    }
+public record RunMode(ConnectionState initialState, boolean remoteCaller) {
 
     /** The mode for the values of {@code gossip.enabled} and {@code gossip.remote.urls} in this JVM. */
     public static RunMode of(boolean enabled, List<String> remoteUrls) {
@@ -29,12 +25,12 @@ public record RunMode(Connects connects, boolean remoteCaller) {
                 || SpringProperties.getFlag(AbstractAotProcessor.AOT_PROCESSING)
                 || isOnRefresh(DefaultLifecycleProcessor.EXIT_PROPERTY_NAME);
         boolean later = isOnRefresh(DefaultLifecycleProcessor.CHECKPOINT_PROPERTY_NAME);
-        return new RunMode(never ? Connects.NEVER : later ? Connects.LATER : Connects.NOW, !remoteUrls.isEmpty());
+        return new RunMode(never ? OFFLINE : later ? WAITING : RUNNING, !remoteUrls.isEmpty());
     }
 
     /** Whether the start fails without the cluster's key, keyring or certificate. */
     public boolean needsSecrets() {
-        return connects != Connects.NEVER && !remoteCaller;
+        return initialState != OFFLINE && !remoteCaller;
     }
 
     private static boolean isOnRefresh(String property) {

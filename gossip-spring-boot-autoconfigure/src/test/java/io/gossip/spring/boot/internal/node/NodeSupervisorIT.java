@@ -46,7 +46,7 @@ class NodeSupervisorIT {
         file = folder.resolve("emergency.json");
         emergency = new EmergencyFile(file.toString(), kept);
         supervisor = new NodeSupervisor(
-                new RunMode(RunMode.Connects.NOW, false),
+                new RunMode(ConnectionState.RUNNING, false),
                 () -> node,
                 GossipNode::connect,
                 Duration.ofSeconds(5),
