@@ -26,7 +26,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A file of keys in the format of a Go {@code serf agent} (serf protocol reference, section 15.2): a JSON array of
+ * A file of keys in the format of a Go {@code serf agent} (serf protocol reference, section 14.2): a JSON array of
  * base64 strings, the primary key first.
  *
  * <p>The file is always replaced as a whole, so that a reader, or a restart after a crash, finds either the old or the

@@ -31,7 +31,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.slf4j.LoggerFactory;
 
-/** The file of the serf protocol reference, section 15.2. */
+/** The file of the serf protocol reference, section 14.2. */
 class KeyringFileTest {
 
     private static final String KEY_A = "MDEyMzQ1Njc4OWFiY2RlZg==";

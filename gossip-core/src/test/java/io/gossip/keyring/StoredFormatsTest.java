@@ -15,7 +15,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Files as released versions wrote them; CONTRIBUTING.md lists the formats. */
+/** Files as released versions wrote them; docs/design/compatibility.md lists the formats. */
 class StoredFormatsTest {
 
     @Test

@@ -14,7 +14,7 @@ class MetricsDocumentationTest {
 
     private static final Path PAGE = Path.of("..", "docs", "reference", "meters.md");
 
-    /** From the protocol references: memberlist, section 15, and what applications need of Serf, section 16. */
+    /** From the protocol references: memberlist, section 15, and what applications need of Serf, section 15. */
     private static final List<String> GO = List.of(
             "memberlist.udp.sent",
             "memberlist.udp.received",

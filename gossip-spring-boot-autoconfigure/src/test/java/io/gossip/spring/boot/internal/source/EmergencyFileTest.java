@@ -56,7 +56,7 @@ class EmergencyFileTest {
         assertThat(file.status()).isNull();
     }
 
-    /** A list that the agent has saved and an operator has edited. CONTRIBUTING.md lists the stored formats. */
+    /** A list that the agent has saved and an operator has edited. See docs/design/compatibility.md. */
     @Test
     void readsVersion1() throws IOException {
         Files.copy(Path.of("src/test/resources/formats/emergency-1.json"), path);
