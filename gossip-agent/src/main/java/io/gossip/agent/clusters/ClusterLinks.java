@@ -49,6 +49,6 @@ public final class ClusterLinks {
         List<ImportSettings> imports = ImportSettings.of(environment);
         return imports.isEmpty()
                 ? null
-                : new Importer(node, offers, imports, Room.forEach(imports.size(), binder), bundles, meters);
+                : new Importer(node, offers, imports, ImportQuota.forEach(imports.size(), binder), bundles, meters);
     }
 }

@@ -15,7 +15,7 @@ import java.util.function.BiConsumer;
  * Turns the answer of another cluster, which may contain anything, into instances under the names that they have here. Not
  * thread-safe.
  *
- * <p>An answer that exceeds the {@link Room} of the import or a limit of {@link ListedServices} is ignored as a whole,
+ * <p>An answer that exceeds the {@link ImportQuota} of the import or a limit of {@link ListedServices} is ignored as a whole,
  * so the last list becomes stale. An instance that is too large or malformed is left out.
  */
 final class ExportReader {
@@ -23,12 +23,12 @@ final class ExportReader {
     private record Omission(String service, String reason) {}
 
     private final ImportSettings settings;
-    private final Room room;
+    private final ImportQuota room;
     private final BiConsumer<String, String> ignored;
     private final List<Omission> omissions = new ArrayList<>();
 
     /** @param ignored is told the name of a service, and why it, or one of its instances, is left out */
-    ExportReader(ImportSettings settings, Room room, BiConsumer<String, String> ignored) {
+    ExportReader(ImportSettings settings, ImportQuota room, BiConsumer<String, String> ignored) {
         this.settings = settings;
         this.room = room;
         this.ignored = ignored;

@@ -2,7 +2,7 @@ package io.gossip.agent.clusters;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.gossip.agent.internal.Complaints;
+import io.gossip.agent.internal.RateLimitedLog;
 import io.gossip.agent.internal.Http;
 import io.gossip.spring.boot.internal.export.Exporters;
 import io.micrometer.core.instrument.Counter;
@@ -74,7 +74,7 @@ final class ExportServlet extends HttpServlet {
 
     private final List<String> passwords;
     private final Counter refused;
-    private final Complaints complaints = new Complaints(LoggerFactory.getLogger(ExportServlet.class));
+    private final RateLimitedLog complaints = new RateLimitedLog(LoggerFactory.getLogger(ExportServlet.class));
     private volatile Version current = new Version(null);
     private volatile @Nullable X509TrustManager importers;
 

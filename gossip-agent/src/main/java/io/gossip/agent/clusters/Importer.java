@@ -3,7 +3,7 @@ package io.gossip.agent.clusters;
 import static java.util.function.Predicate.not;
 
 import io.gossip.GossipNode;
-import io.gossip.agent.internal.Complaints;
+import io.gossip.agent.internal.RateLimitedLog;
 import io.gossip.agent.internal.Offers;
 import io.gossip.discovery.Catalog;
 import io.gossip.discovery.internal.ProxiedInstance;
@@ -46,7 +46,7 @@ final class Importer implements SmartLifecycle {
     /** Every offer travels to all members, so the changes of all imports are collected for this long after one. */
     private static final Duration BETWEEN_OFFERS = Duration.ofMillis(200);
 
-    private record Import(ExportPoller<?> poller, Link link, Room room, List<ServiceCopy> copies, Counter errors) {}
+    private record Import(ExportPoller<?> poller, ImportState link, ImportQuota room, List<ServiceCopy> copies, Counter errors) {}
 
     /** Needs no shutdown: each request has a time limit, and idle threads end. */
     private final Executor requests = Executors.newCachedThreadPool(new DaemonThreadFactory("gossip-request"));
@@ -54,7 +54,7 @@ final class Importer implements SmartLifecycle {
     private final GossipNode node;
     private final Offers offers;
     private final List<Import> imports;
-    private final Complaints complaints = new Complaints(LoggerFactory.getLogger(Importer.class));
+    private final RateLimitedLog complaints = new RateLimitedLog(LoggerFactory.getLogger(Importer.class));
     private volatile List<Poller> threads = List.of();
     private long offeredNanos = System.nanoTime() - BETWEEN_OFFERS.toNanos();
     private Catalog seenCatalog = Catalog.EMPTY;
@@ -64,7 +64,7 @@ final class Importer implements SmartLifecycle {
             GossipNode node,
             Offers offers,
             List<ImportSettings> all,
-            Room room,
+            ImportQuota room,
             SslBundles bundles,
             MeterRegistry meters) {
         this.node = node;
@@ -74,7 +74,7 @@ final class Importer implements SmartLifecycle {
                 .toList();
     }
 
-    private Import create(ImportSettings settings, Room room, SslBundles bundles, MeterRegistry meters) {
+    private Import create(ImportSettings settings, ImportQuota room, SslBundles bundles, MeterRegistry meters) {
         Counter errors = Counter.builder("gossip.import.errors")
                 .description(
                         "Requests to another cluster that failed, and how often an imported instance or service was left out or not confirmed")
@@ -86,9 +86,9 @@ final class Importer implements SmartLifecycle {
                     settings.localName(service),
                     "Cannot import all of " + service + " from " + settings.name() + ": " + reason);
         });
-        Link link = new Link(settings, reader, errors::increment, System::nanoTime);
+        ImportState link = new ImportState(settings, reader, errors::increment, System::nanoTime);
         ExportPoller<?> poller = new ExportPoller<>(
-                settings.urls(), settings.client(bundles), Link.PACE, link, requests, System::nanoTime);
+                settings.urls(), settings.client(bundles), ImportState.PACE, link, requests, System::nanoTime);
         TimeGauge.builder(
                         "gossip.import.age",
                         link,
@@ -136,12 +136,12 @@ final class Importer implements SmartLifecycle {
     }
 
     private void update(Import one, ServiceCopy copy, Supplier<Map<String, List<ServiceCopy.Peer>>> peers, long now) {
-        Link.Listing whole = one.link.whole(copy.service());
+        ImportState.Listing whole = one.link.whole(copy.service());
         if (whole != null) {
             copy.confirm(whole.instances(), now - whole.age().toMillis());
             return;
         }
-        List<Link.Listing> partial = one.link.partial(copy.service());
+        List<ImportState.Listing> partial = one.link.partial(copy.service());
         copy.follow(peers.get().getOrDefault(copy.service(), List.of()), partial, now);
         if (!partial.isEmpty() && copy.hasStale()) {
             one.errors.increment(); // no request fails, and the age stays low, so nothing else raises an alert

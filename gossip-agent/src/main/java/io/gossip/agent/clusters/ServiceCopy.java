@@ -24,7 +24,7 @@ import java.util.stream.Stream;
  * <p>A partial export is no link, since it cannot tell what is gone. Its instances are <em>sightings</em>, which add to the
  * newest list, and age by themselves until a newer list replaces them.
  *
- * <p>Instances become stale when no agent has heard of them for {@link Link#STALE_AFTER}. They are withdrawn after
+ * <p>Instances become stale when no agent has heard of them for {@link ImportState#STALE_AFTER}. They are withdrawn after
  * {@link #KEPT_FOR}, because other programs may have their addresses by then. Agents compare the ages of their lists by
  * the time of day. If a clock is wrong, an older list can win, or a list is marked as stale or withdrawn at the wrong
  * time.
@@ -38,7 +38,7 @@ final class ServiceCopy {
     static final Duration KEPT_FOR = Duration.ofHours(1);
 
     /** The list of an agent that claims a link may be this old: it has to notice a cut, and that news has to arrive here. */
-    private static final Duration CLAIM_OUTLASTS_LINK = Link.STALE_AFTER.plusSeconds(2);
+    private static final Duration CLAIM_OUTLASTS_LINK = ImportState.STALE_AFTER.plusSeconds(2);
 
     /** The entries of another agent for this service. */
     record Peer(long confirmedMillis, List<ProxiedInstance> instances) {
@@ -105,14 +105,14 @@ final class ServiceCopy {
     }
 
     /** Takes the newest list while this agent has no link, and adds what it or another agent has from partial exports. */
-    void follow(Collection<Peer> peers, List<Link.Listing> partial, long nowMillis) {
+    void follow(Collection<Peer> peers, List<ImportState.Listing> partial, long nowMillis) {
         Peer linked = peers.stream().filter(Peer::isLinked).findFirst().orElse(null);
         long announcedMillis = linked == null
                 ? followNewest(peers, nowMillis)
                 : followLinked(linked, nowMillis - CLAIM_OUTLASTS_LINK.toMillis());
         Set<String> heard = collectSightings(peers, partial, nowMillis);
 
-        long staleMillis = linked == null ? nowMillis - Link.STALE_AFTER.toMillis() : Long.MIN_VALUE;
+        long staleMillis = linked == null ? nowMillis - ImportState.STALE_AFTER.toMillis() : Long.MIN_VALUE;
         List<Marked> all = new ArrayList<>();
         for (Sighting one : held()) {
             Mark unheard = one.millis <= staleMillis ? Mark.STALE : Mark.COPIED;
@@ -146,11 +146,11 @@ final class ServiceCopy {
     }
 
     /** Returns the ids that this agent hears of itself. Another agent's copies do not count, or two would confirm each other. */
-    private Set<String> collectSightings(Collection<Peer> peers, List<Link.Listing> partial, long nowMillis) {
+    private Set<String> collectSightings(Collection<Peer> peers, List<ImportState.Listing> partial, long nowMillis) {
         long obsoleteMillis = Math.max(confirmedMillis, nowMillis - KEPT_FOR.toMillis());
         sightings.values().removeIf(one -> one.millis <= obsoleteMillis);
         Map<String, Sighting> current = new HashMap<>();
-        for (Link.Listing listing : partial) {
+        for (ImportState.Listing listing : partial) {
             long millis = nowMillis - listing.age().toMillis();
             listing.instances().forEach(one -> current.putIfAbsent(one.id(), new Sighting(one, millis)));
         }
@@ -178,7 +178,7 @@ final class ServiceCopy {
     }
 
     /** Sightings pile up, so the copies of one import forget the instances that are unconfirmed the longest. */
-    static void fit(List<ServiceCopy> copies, Room room) {
+    static void fit(List<ServiceCopy> copies, ImportQuota room) {
         if (copies.stream().noneMatch(copy -> copy.grown)) {
             return;
         }

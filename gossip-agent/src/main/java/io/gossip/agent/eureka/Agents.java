@@ -1,6 +1,6 @@
 package io.gossip.agent.eureka;
 
-import io.gossip.agent.internal.Complaints;
+import io.gossip.agent.internal.RateLimitedLog;
 import io.gossip.agent.internal.Offers;
 import io.gossip.discovery.internal.ProxiedInstance;
 import io.gossip.runtime.Printable;
@@ -24,7 +24,7 @@ final class Agents {
     private final Supplier<String> self;
     private final Offers offers;
     private final Leases leases;
-    private final Complaints complaints = new Complaints(LoggerFactory.getLogger(Agents.class));
+    private final RateLimitedLog complaints = new RateLimitedLog(LoggerFactory.getLogger(Agents.class));
     private Map<ProxiedInstance, Optional<Lease>> decoded = Map.of();
 
     Agents(Supplier<String> self, Offers offers, Leases leases) {
@@ -79,7 +79,7 @@ final class Agents {
             if (lease.toProxied().service().equals(proxied.service())) {
                 return Optional.of(lease);
             }
-        } catch (Refusal | IllegalArgumentException e) {
+        } catch (RejectedRequestException | IllegalArgumentException e) {
             // reported below
         }
         complaints.warn("lease", "Ignoring an invalid lease of another agent for " + Printable.of(proxied.service()));

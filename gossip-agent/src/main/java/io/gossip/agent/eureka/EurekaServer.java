@@ -29,7 +29,7 @@ final class EurekaServer implements SmartLifecycle {
 
     private static final Logger log = LoggerFactory.getLogger(EurekaServer.class);
 
-    private record Running(WebServer web, Poller ticks, OldServers oldServers) {}
+    private record Running(WebServer web, Poller ticks, LegacyEurekaServers legacyServers) {}
 
     private final GossipNode node;
     private final Offers offers;
@@ -50,11 +50,11 @@ final class EurekaServer implements SmartLifecycle {
     @Override
     public void start() {
         properties.check();
-        OldServers oldServers = new OldServers(properties.servers());
-        StandIn standIn =
-                new StandIn(node, offers, oldServers, properties.warmUp(), System::nanoTime, InstantSource.system());
+        LegacyEurekaServers legacyServers = new LegacyEurekaServers(properties.servers());
+        EurekaRegistry standIn =
+                new EurekaRegistry(node, offers, legacyServers, properties.warmUp(), System::nanoTime, InstantSource.system());
         EurekaServlet servlet =
-                new EurekaServlet(standIn.leases(), oldServers, standIn::listing, properties.password());
+                new EurekaServlet(standIn.leases(), legacyServers, standIn::listing, properties.password());
 
         TomcatServletWebServerFactory factory = new TomcatServletWebServerFactory(properties.port());
         factory.setAddress(properties.listenAddress());
@@ -76,8 +76,8 @@ final class EurekaServer implements SmartLifecycle {
                     web.getPort());
         }
 
-        oldServers.start(standIn.leases()::followOverride);
-        running = new Running(web, new Poller("gossip-eureka", StandIn.TICK, standIn::tick), oldServers);
+        legacyServers.start(standIn.leases()::followOverride);
+        running = new Running(web, new Poller("gossip-eureka", EurekaRegistry.TICK, standIn::tick), legacyServers);
     }
 
     @Override
@@ -88,7 +88,7 @@ final class EurekaServer implements SmartLifecycle {
             now.web.stop();
             now.web.destroy();
             now.ticks.cancel();
-            now.oldServers.close();
+            now.legacyServers.close();
         }
     }
 

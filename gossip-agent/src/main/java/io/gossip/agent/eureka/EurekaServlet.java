@@ -3,7 +3,7 @@ package io.gossip.agent.eureka;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.gossip.agent.eureka.Instance.Status;
-import io.gossip.agent.internal.Complaints;
+import io.gossip.agent.internal.RateLimitedLog;
 import io.gossip.agent.internal.Http;
 import io.gossip.runtime.Printable;
 import jakarta.servlet.http.HttpServlet;
@@ -36,19 +36,19 @@ final class EurekaServlet extends HttpServlet {
     private static final Pattern HEALTH = Pattern.compile("/|/actuator/health(/liveness|/readiness)?/?");
 
     private final Leases leases;
-    private final OldServers oldServers;
+    private final LegacyEurekaServers legacyServers;
     private final Supplier<Optional<FetchedRegistry>> listing;
     private final @Nullable String password;
-    private final Complaints complaints = new Complaints(LoggerFactory.getLogger(EurekaServlet.class));
+    private final RateLimitedLog complaints = new RateLimitedLog(LoggerFactory.getLogger(EurekaServlet.class));
 
     /** @param listing empty while instances may be missing */
     EurekaServlet(
             Leases leases,
-            OldServers oldServers,
+            LegacyEurekaServers legacyServers,
             Supplier<Optional<FetchedRegistry>> listing,
             @Nullable String password) {
         this.leases = leases;
-        this.oldServers = oldServers;
+        this.legacyServers = legacyServers;
         this.listing = listing;
         this.password = password;
     }
@@ -67,12 +67,12 @@ final class EurekaServlet extends HttpServlet {
         try {
             if (password != null && !Http.hasPassword(header(request, HttpHeaders.AUTHORIZATION), password)) {
                 response.setHeader(HttpHeaders.WWW_AUTHENTICATE, "Basic realm=\"Eureka\"");
-                throw new Refusal(HttpStatus.UNAUTHORIZED, "The password is missing or wrong");
+                throw new RejectedRequestException(HttpStatus.UNAUTHORIZED, "The password is missing or wrong");
             }
             List<String> path = path(request);
             HttpStatus status = reads ? read(path, request, response) : write(path, request);
             response.setStatus(status.value());
-        } catch (Refusal refusal) {
+        } catch (RejectedRequestException refusal) {
             complaints.warn(
                     refusal.status().name(),
                     "Refused " + Printable.of(request.getMethod() + " " + request.getRequestURI()) + " from "
@@ -96,7 +96,7 @@ final class EurekaServlet extends HttpServlet {
                     .map(segment -> UriUtils.decode(segment, UTF_8))
                     .toList();
         } catch (IllegalArgumentException e) {
-            throw Refusal.invalid("The path has an invalid escape");
+            throw RejectedRequestException.invalid("The path has an invalid escape");
         }
         return path.size() < 2 || !path.get(0).equals("eureka")
                 ? List.of()
@@ -174,20 +174,20 @@ final class EurekaServlet extends HttpServlet {
         String type = header(request, HttpHeaders.CONTENT_TYPE).toLowerCase(Locale.ROOT);
         boolean xml = type.startsWith(Format.XML.mediaType);
         if (!xml && !type.startsWith(Format.JSON.mediaType)) {
-            throw new Refusal(
+            throw new RejectedRequestException(
                     HttpStatus.UNSUPPORTED_MEDIA_TYPE,
                     "A registration must be " + Format.JSON.mediaType + " or " + Format.XML.mediaType);
         }
         byte[] body = request.getInputStream().readNBytes(MAX_REQUEST_BYTES + 1);
         if (body.length > MAX_REQUEST_BYTES) {
-            throw new Refusal(HttpStatus.CONTENT_TOO_LARGE, "A request may have " + MAX_REQUEST_BYTES + " bytes");
+            throw new RejectedRequestException(HttpStatus.CONTENT_TOO_LARGE, "A request may have " + MAX_REQUEST_BYTES + " bytes");
         }
         Instance instance =
                 InstanceReader.read((xml ? XmlReader.parse(body) : InstanceReader.parse(body)).path("instance"));
         if (!instance.key().equals(new Key(app, instance.key().id()))) {
-            throw Refusal.invalid("app must be the name in the path");
+            throw RejectedRequestException.invalid("app must be the name in the path");
         }
-        oldServers.register(leases.register(instance));
+        legacyServers.register(leases.register(instance));
         if (!instance.isCallable() && instance.calledPort() != 0) {
             complaints.warn(
                     "address",
@@ -201,16 +201,16 @@ final class EurekaServlet extends HttpServlet {
 
     private HttpStatus renew(Key key, HttpServletRequest request) {
         Optional<Instance> renewed = leases.renew(key, dirty(request));
-        renewed.ifPresent(oldServers::renew);
+        renewed.ifPresent(legacyServers::renew);
         return found(renewed.isPresent());
     }
 
     private HttpStatus cancel(Key key) {
         boolean leased = leases.cancel(key);
-        if (!leased && oldServers.has(key)) {
-            return found(oldServers.change("DELETE", key, ""));
+        if (!leased && legacyServers.has(key)) {
+            return found(legacyServers.change("DELETE", key, ""));
         }
-        oldServers.repeat("DELETE", key, "");
+        legacyServers.repeat("DELETE", key, "");
         return found(leased);
     }
 
@@ -224,10 +224,10 @@ final class EurekaServlet extends HttpServlet {
                     + (status ? status(request).name() : UriUtils.encode(value, UTF_8)));
         });
         if (leases.change(key, change)) {
-            oldServers.repeat(request.getMethod(), key, rest.toString());
+            legacyServers.repeat(request.getMethod(), key, rest.toString());
             return HttpStatus.OK;
         }
-        return found(oldServers.has(key) && oldServers.change(request.getMethod(), key, rest.toString()));
+        return found(legacyServers.has(key) && legacyServers.change(request.getMethod(), key, rest.toString()));
     }
 
     private static Map<String, String> parameters(HttpServletRequest request) {
@@ -242,7 +242,7 @@ final class EurekaServlet extends HttpServlet {
 
     private static Status status(HttpServletRequest request) {
         return InstanceReader.status(String.valueOf(request.getParameter("value")))
-                .orElseThrow(() -> Refusal.invalid("value must be one of " + List.of(Status.values())));
+                .orElseThrow(() -> RejectedRequestException.invalid("value must be one of " + List.of(Status.values())));
     }
 
     private static Key key(List<String> path) {

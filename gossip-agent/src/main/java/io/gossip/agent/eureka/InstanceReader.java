@@ -36,11 +36,11 @@ final class InstanceReader {
         try {
             return JsonMapper.shared().readTree(json);
         } catch (JacksonException e) {
-            throw Refusal.invalid("The body is not valid JSON");
+            throw RejectedRequestException.invalid("The body is not valid JSON");
         }
     }
 
-    /** Throws a {@link Refusal} if a name is missing or too long. */
+    /** Throws a {@link RejectedRequestException} if a name is missing or too long. */
     static Instance read(JsonNode json) {
         String hostName = name("hostName", text(json.path("hostName")));
         JsonNode center = json.path("dataCenterInfo");
@@ -87,7 +87,7 @@ final class InstanceReader {
 
     private static String name(String field, String value) {
         if (value.isBlank() || value.length() > MAX_NAME_LENGTH) {
-            throw Refusal.invalid(field + " must have 1 to " + MAX_NAME_LENGTH + " characters");
+            throw RejectedRequestException.invalid(field + " must have 1 to " + MAX_NAME_LENGTH + " characters");
         }
         return value;
     }

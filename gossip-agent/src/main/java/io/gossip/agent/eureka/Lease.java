@@ -76,7 +76,7 @@ record Lease(Instance instance, long version, String holder, State state) {
                         state.name()));
     }
 
-    /** Throws a {@link Refusal} or an {@link IllegalArgumentException} if the notes are invalid. */
+    /** Throws a {@link RejectedRequestException} or an {@link IllegalArgumentException} if the notes are invalid. */
     static Lease of(ProxiedInstance proxied) {
         Map<String, String> notes = proxied.notes();
         return new Lease(

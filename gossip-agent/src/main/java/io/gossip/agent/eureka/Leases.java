@@ -293,13 +293,13 @@ final class Leases {
             ProxiedInstance proxied = new Lease(instance, clock.millis(), self.get(), State.LASTING).toProxied();
             size = proxied.bytes();
             if (size > MAX_INSTANCE_BYTES) {
-                throw new Refusal(
+                throw new RejectedRequestException(
                         HttpStatus.CONTENT_TOO_LARGE,
                         "An instance may take " + MAX_INSTANCE_BYTES + " bytes, but this one takes " + size);
             }
             permission.accept(proxied);
         } catch (IllegalArgumentException e) {
-            throw Refusal.invalid(String.valueOf(e.getMessage()));
+            throw RejectedRequestException.invalid(String.valueOf(e.getMessage()));
         }
         Entry old = entries.get(instance.key());
         int oldSize = old != null && old.lease.lasts() ? old.bytes : 0;
@@ -309,7 +309,7 @@ final class Leases {
                 .summaryStatistics();
         boolean full = (oldSize == 0 && used.getCount() >= MAX_INSTANCES) || used.getSum() - oldSize + size > MAX_BYTES;
         if (full && (oldSize == 0 || size > oldSize + TOLERATED_GROWTH)) {
-            throw new Refusal(
+            throw new RejectedRequestException(
                     HttpStatus.INSUFFICIENT_STORAGE,
                     "The registry is full: it holds " + MAX_INSTANCES + " instances or " + MAX_BYTES + " bytes");
         }

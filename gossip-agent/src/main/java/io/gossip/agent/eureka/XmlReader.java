@@ -38,7 +38,7 @@ final class XmlReader {
         try {
             return content(factory.createXMLStreamReader(new StringReader(decode(xml))), 0);
         } catch (XMLStreamException | IllegalArgumentException e) {
-            throw Refusal.invalid("The body is not valid XML");
+            throw RejectedRequestException.invalid("The body is not valid XML");
         }
     }
 
@@ -54,7 +54,7 @@ final class XmlReader {
     /** Reads up to the end of the current element, or of the document. Of the attributes, only a port's {@code enabled} has a meaning. */
     private static JsonNode content(XMLStreamReader in, int depth) throws XMLStreamException {
         if (depth > MAX_DEPTH) {
-            throw Refusal.invalid("The XML may have " + MAX_DEPTH + " levels");
+            throw RejectedRequestException.invalid("The XML may have " + MAX_DEPTH + " levels");
         }
         String enabled = in.isStartElement() ? in.getAttributeValue(null, "enabled") : null;
         ObjectNode tree = Format.object();
@@ -65,7 +65,7 @@ final class XmlReader {
             } else if (event == CHARACTERS) {
                 text.append(in.getText());
             } else if (event == DTD) {
-                throw Refusal.invalid("The XML must not have a DTD");
+                throw RejectedRequestException.invalid("The XML must not have a DTD");
             }
         }
         if (!tree.isEmpty()) {

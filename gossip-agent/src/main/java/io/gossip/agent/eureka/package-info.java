@@ -1,4 +1,4 @@
-/** The agent as a Eureka server. {@code StandIn} connects the parts. */
+/** The agent as a Eureka server. {@code EurekaRegistry} connects the parts. */
 @NullMarked
 package io.gossip.agent.eureka;
 

@@ -34,7 +34,7 @@ public final class Offers {
 
     private final Serf serf;
     private final ProxiedInstances cluster;
-    private final Complaints complaints = new Complaints(LoggerFactory.getLogger(Offers.class));
+    private final RateLimitedLog complaints = new RateLimitedLog(LoggerFactory.getLogger(Offers.class));
     private final Map<Part, List<ProxiedInstance>> parts = new EnumMap<>(Part.class);
     private CompletableFuture<?> lastOffer = CompletableFuture.completedFuture(null);
 

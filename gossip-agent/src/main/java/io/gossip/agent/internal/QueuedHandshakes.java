@@ -36,7 +36,7 @@ public final class QueuedHandshakes extends Http11NioProtocol {
 
     private static final class Endpoint extends NioEndpoint {
 
-        private final Complaints complaints = new Complaints(LoggerFactory.getLogger(QueuedHandshakes.class));
+        private final RateLimitedLog complaints = new RateLimitedLog(LoggerFactory.getLogger(QueuedHandshakes.class));
         private final Semaphore turns;
 
         Endpoint(Semaphore turns) {

@@ -170,9 +170,9 @@ class ClusterLinksTest {
 
     @Test
     void theImportsLeaveRoomForEachOtherAndForEurekaClients() {
-        assertThat(Room.forEach(2, binder())).isEqualTo(new Room(2_000, 2_500_000));
+        assertThat(ImportQuota.forEach(2, binder())).isEqualTo(new ImportQuota(2_000, 2_500_000));
         set("eureka.enabled=true");
-        assertThat(Room.forEach(2, binder())).isEqualTo(new Room(400, 500_000));
+        assertThat(ImportQuota.forEach(2, binder())).isEqualTo(new ImportQuota(400, 500_000));
     }
 
     private void set(String settings) {

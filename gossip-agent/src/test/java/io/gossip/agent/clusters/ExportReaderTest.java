@@ -24,7 +24,7 @@ class ExportReaderTest {
     private static final String VALID = "{'id':'a','host':'10.0.0.1','port':80,'secure':false}";
 
     private final List<String> ignored = new ArrayList<>();
-    private Room room = Room.ALL;
+    private ImportQuota room = ImportQuota.ALL;
 
     @Test
     void anExportNeverChoosesItsNamesOrItsZonesHere() throws IOException {
@@ -94,9 +94,9 @@ class ExportReaderTest {
         assertThatIOException().isThrownBy(() -> read("{'services':{'other':[" + "{},".repeat(600_000) + "{}]}}"));
         assertThatIOException().isThrownBy(() -> read("[".repeat(100_000)));
 
-        room = new Room(1, 1_000);
+        room = new ImportQuota(1, 1_000);
         assertThatIOException().isThrownBy(() -> read(two)).withMessageContaining("1 instances");
-        room = new Room(2, 100);
+        room = new ImportQuota(2, 100);
         assertThatIOException().isThrownBy(() -> read(two)).withMessageContaining("100 bytes");
     }
 

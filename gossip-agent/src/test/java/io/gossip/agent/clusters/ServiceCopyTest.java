@@ -31,7 +31,7 @@ class ServiceCopyTest {
     void aListIsMarkedAsStaleAfterTenSecondsAndWithdrawnAfterAnHour() {
         step(List.of("x"), Set.of(0, 1));
 
-        millis += Link.STALE_AFTER.toMillis() - 1_000;
+        millis += ImportState.STALE_AFTER.toMillis() - 1_000;
         step(List.of(), Set.of());
         assertThat(seen()).isEqualTo(Map.of("x", false));
 
@@ -47,12 +47,12 @@ class ServiceCopyTest {
     @Test
     void nothingIsSentToTheMembersWhileNothingChanges() {
         for (Set<Integer> linked : List.of(Set.of(0, 1), Set.of(0), Set.<Integer>of())) {
-            millis += 2 * Link.STALE_AFTER.toMillis();
+            millis += 2 * ImportState.STALE_AFTER.toMillis();
             step(List.of("x"), linked);
             List<List<ProxiedInstance>> before =
                     agents.stream().map(ServiceCopy::entries).toList();
 
-            millis += Link.STALE_AFTER.toMillis();
+            millis += ImportState.STALE_AFTER.toMillis();
             step(List.of("x"), linked);
 
             assertThat(agents).extracting(ServiceCopy::entries).isEqualTo(before);
@@ -66,7 +66,7 @@ class ServiceCopyTest {
         agents.add(started());
         step(List.of("old"), Set.of(0, 1));
         long frozenAt = millis;
-        long othersKnowAt = frozenAt + Link.STALE_AFTER.toMillis() + 1_000;
+        long othersKnowAt = frozenAt + ImportState.STALE_AFTER.toMillis() + 1_000;
         millis += millisUntilChange;
         agents.get(1).confirm(List.of(instance("new")), millis);
 
@@ -76,7 +76,7 @@ class ServiceCopyTest {
             assertThat(seen()).containsEntry("new", false);
         }
         agents.get(0).confirm(List.of(instance("old")), frozenAt);
-        millis += Link.STALE_AFTER.toMillis();
+        millis += ImportState.STALE_AFTER.toMillis();
         step(List.of(), Set.of());
 
         assertThat(seen()).isEqualTo(Map.of("new", true));
@@ -121,7 +121,7 @@ class ServiceCopyTest {
 
         after(Duration.ofSeconds(1));
         assertThat(seen()).isEqualTo(Map.of("old", false, "both", false, "new", false));
-        after(Link.STALE_AFTER);
+        after(ImportState.STALE_AFTER);
         assertThat(seen()).isEqualTo(Map.of("old", true, "both", false, "new", false));
         assertThat(agents).allMatch(ServiceCopy::hasStale);
         List<List<ProxiedInstance>> before =
@@ -142,7 +142,7 @@ class ServiceCopyTest {
 
         after(Duration.ofSeconds(1));
         assertThat(seen()).isEqualTo(Map.of("x", false));
-        after(Link.STALE_AFTER);
+        after(ImportState.STALE_AFTER);
         assertThat(seen()).isEqualTo(Map.of("x", true));
         after(ServiceCopy.KEPT_FOR);
         assertThat(seen()).isEmpty();
@@ -180,8 +180,8 @@ class ServiceCopyTest {
 
     @Test
     void sightingsPushTheLongestUnconfirmedInstancesOutOfAFullImport() {
-        for (Room room : List.of(
-                new Room(3, 1_000_000), new Room(1_000, 3 * instance("a").bytes()))) {
+        for (ImportQuota room : List.of(
+                new ImportQuota(3, 1_000_000), new ImportQuota(1_000, 3 * instance("a").bytes()))) {
             ServiceCopy billing = started();
             agents.clear();
             agents.add(billing);
@@ -231,7 +231,7 @@ class ServiceCopyTest {
                         .map(ServiceCopyTest::asPeer)
                         .toList(),
                 Stream.ofNullable(partial.get(agents.indexOf(agent)))
-                        .map(ids -> new Link.Listing(
+                        .map(ids -> new ImportState.Listing(
                                 ids.stream().map(ServiceCopyTest::instance).toList(), Duration.ZERO))
                         .toList(),
                 millis);

@@ -98,7 +98,7 @@ class EurekaPropertiesTest {
     @ValueSource(strings = {"me:secret@eureka:8761", "ftp://me:secret@eureka/", "http://me:a secret@eureka/", ""})
     void namesAnInvalidServerWithoutItsPassword(String url) {
         assertThatIllegalArgumentException()
-                .isThrownBy(() -> new OldServers(List.of(url)))
+                .isThrownBy(() -> new LegacyEurekaServers(List.of(url)))
                 .withMessageContaining("gossip.agent.eureka.servers")
                 .withMessageNotContaining("secret");
     }

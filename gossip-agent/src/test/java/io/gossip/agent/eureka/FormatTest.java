@@ -138,7 +138,7 @@ class FormatTest {
     @ParameterizedTest
     @ValueSource(strings = {"app", "hostName", "ipAddr", "dataCenterInfo"})
     void namesTheFieldThatIsMissing(String field) {
-        assertThatExceptionOfType(Refusal.class)
+        assertThatExceptionOfType(RejectedRequestException.class)
                 .isThrownBy(() -> InstanceReader.read(json("one").without(field)))
                 .withMessageStartingWith(field);
     }
@@ -184,7 +184,7 @@ class FormatTest {
                 "[<!ENTITY e SYSTEM '" + file + "'>]",
                 "[<!ENTITY % p SYSTEM '" + file + "'> %p;]",
                 "[<!ENTITY e 'text'>]")) {
-            assertThatExceptionOfType(Refusal.class)
+            assertThatExceptionOfType(RejectedRequestException.class)
                     .isThrownBy(() -> fromXml(
                             ("<!DOCTYPE instance " + dtd + "><instance><app>&e;</app></instance>").getBytes(UTF_8)))
                     .withMessage("The XML must not have a DTD");
@@ -201,9 +201,9 @@ class FormatTest {
             byte[] damaged =
                     Arrays.copyOf(valid, random.nextInt(4) == 0 ? 1 + random.nextInt(valid.length) : valid.length);
             damaged[random.nextInt(damaged.length)] = (byte) random.nextInt();
-            assertThat(catchThrowable(() -> fromXml(damaged))).matches(e -> e == null || e instanceof Refusal);
+            assertThat(catchThrowable(() -> fromXml(damaged))).matches(e -> e == null || e instanceof RejectedRequestException);
         }
-        assertThatExceptionOfType(Refusal.class)
+        assertThatExceptionOfType(RejectedRequestException.class)
                 .isThrownBy(() -> fromXml("<a>".repeat(20_000).getBytes(UTF_8)))
                 .withMessageContaining("levels");
     }

@@ -314,7 +314,7 @@ class LeasesTest {
         }
         a.register(instance("one"));
 
-        assertThatExceptionOfType(Refusal.class)
+        assertThatExceptionOfType(RejectedRequestException.class)
                 .isThrownBy(() -> a.register(instance("too-many")))
                 .matches(refusal -> refusal.status() == HttpStatus.INSUFFICIENT_STORAGE);
         assertThat(a.change(KEY, known -> known.withStatus(Status.OUT_OF_SERVICE, Status.OUT_OF_SERVICE)))
@@ -326,7 +326,7 @@ class LeasesTest {
     @Test
     void largeInstancesFillTheRegistrySooner() {
         Map<String, String> large = Map.of("text", "x".repeat(15_000));
-        assertThatExceptionOfType(Refusal.class)
+        assertThatExceptionOfType(RejectedRequestException.class)
                 .isThrownBy(() -> {
                     for (int i = 0; i < 400; i++) {
                         a.register(instance("instance-" + i).withMetadata(large));

@@ -34,7 +34,7 @@ import tools.jackson.databind.JsonNode;
  * The short path of the migration, with real programs. It is one test, because starting them takes most of the time.
  * Calls go on throughout, and none is repeated, so that each wrong list of instances shows.
  */
-class StandInIT {
+class EurekaRegistryIT {
 
     private static final int LEASE_SECONDS = 20;
     private static final String PASSWORD = "open-sesame";
@@ -134,7 +134,7 @@ class StandInIT {
         // Callers on either side learn when an instance on the other side is taken out.
         var interim = startMoved("inventory", "interim");
         allReach("old-1", "old-2", "boot-3", "interim");
-        Stream.of(first, second, interim).forEach(StandInIT::takeOutOfService);
+        Stream.of(first, second, interim).forEach(EurekaRegistryIT::takeOutOfService);
         startMoved("inventory", "boot-4");
         awaitInstances(oldShop, "boot-3", "boot-4");
         awaitInstances(movedShop, "boot-3", "boot-4");

@@ -100,9 +100,9 @@ class CallResultsTest {
             call(member, new ConnectException());
         }
 
-        service.judge().moved(Reason.UNHEALTHY, unhealthy, well, 1);
+        service.detector().moved(Reason.UNHEALTHY, unhealthy, well, 1);
 
-        assertThat(service.judge().objection(unhealthy, true)).isEqualTo(Reason.UNHEALTHY);
+        assertThat(service.detector().objection(unhealthy, true)).isEqualTo(Reason.UNHEALTHY);
     }
 
     @Test

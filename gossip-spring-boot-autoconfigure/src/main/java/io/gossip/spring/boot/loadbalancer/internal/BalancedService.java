@@ -11,7 +11,7 @@ import io.gossip.spring.boot.internal.SelfReport;
 import io.gossip.spring.boot.internal.ServiceSettings;
 import io.gossip.spring.boot.internal.calls.CallCounter;
 import io.gossip.spring.boot.internal.calls.CalledServices;
-import io.gossip.spring.boot.loadbalancer.internal.sickness.Judge;
+import io.gossip.spring.boot.loadbalancer.internal.sickness.OutlierDetector;
 import io.gossip.spring.boot.loadbalancer.internal.sickness.Reason;
 import io.gossip.spring.boot.loadbalancer.internal.sickness.Ruling;
 import java.util.Collection;
@@ -33,7 +33,7 @@ import org.springframework.cloud.client.loadbalancer.RequestData;
 
 /**
  * All that this application knows about the instances of one service: what the cluster says, what they
- * {@linkplain SelfReport say themselves}, and {@linkplain Judge how its own calls have ended}. Takes no lock.
+ * {@linkplain SelfReport say themselves}, and {@linkplain OutlierDetector how its own calls have ended}. Takes no lock.
  */
 public final class BalancedService {
 
@@ -45,7 +45,7 @@ public final class BalancedService {
     private final GossipProperties.Loadbalancer settings;
     private final @Nullable Connectivity connectivity;
     private final Supplier<List<ServiceInstance>> members;
-    private final Judge<InstanceAddress> judge;
+    private final OutlierDetector<InstanceAddress> detector;
     private final Zones zones;
     private final @Nullable Failover failover;
     private final IneffectiveSettings ineffective = new IneffectiveSettings(this);
@@ -70,21 +70,21 @@ public final class BalancedService {
             GossipProperties.Loadbalancer settings,
             @Nullable Connectivity connectivity,
             Supplier<List<ServiceInstance>> members,
-            Judge<InstanceAddress> judge,
+            OutlierDetector<InstanceAddress> detector,
             Zones zones,
             @Nullable Failover failover) {
         this.name = name;
         this.settings = settings;
         this.connectivity = connectivity;
         this.members = members;
-        this.judge = judge;
+        this.detector = detector;
         this.zones = zones;
         this.failover = failover;
         this.keyHeader = ServiceSettings.find(name.called(), settings.keyHeaders());
         this.alive = new Ranking(this::isRefusing, this::mayBeDead, any -> false);
         this.ranking = new Ranking(this::isRefusing, this::mayBeDead, any -> isDrained(any) || isSick(any));
         this.state = new AtomicReference<>(
-                new Knowledge(List.of(), judge.ruling(), 0, new AvoidanceLog(name.toString(), Map.of(), Set.of())));
+                new Knowledge(List.of(), detector.ruling(), 0, new AvoidanceLog(name.toString(), Map.of(), Set.of())));
     }
 
     public ServiceName name() {
@@ -122,8 +122,8 @@ public final class BalancedService {
         ineffective.called(hasKey);
     }
 
-    public Judge<InstanceAddress> judge() {
-        return judge;
+    public OutlierDetector<InstanceAddress> detector() {
+        return detector;
     }
 
     public Zones zones() {
@@ -184,10 +184,10 @@ public final class BalancedService {
             if (!listed.isEmpty()) {
                 noteThatItExists();
             }
-            judge.list(() -> members.get().stream()
+            detector.list(() -> members.get().stream()
                     .collect(Collectors.toMap(InstanceAddress::of, SelfReport::of, (first, other) -> first)));
         }
-        Ruling<InstanceAddress> ruling = judge.ruling();
+        Ruling<InstanceAddress> ruling = detector.ruling();
         long refusals = connectivity == null ? 0 : connectivity.version();
         if (known.members == listed && known.ruling == ruling && known.refusals == refusals) {
             return known;
@@ -208,7 +208,7 @@ public final class BalancedService {
     public void startMovingCalls() {
         moved = true;
         if (settings.avoidSick() && settings.avoidSickExcept().stream().noneMatch(name.called()::equalsIgnoreCase)) {
-            judge.start();
+            detector.start();
         }
     }
 
@@ -249,7 +249,7 @@ public final class BalancedService {
 
     /** Whether an instance is avoided for its results or its health check. */
     public boolean isSick(ServiceInstance instance) {
-        return judge.ruling().avoided().containsKey(InstanceAddress.of(instance));
+        return detector.ruling().avoided().containsKey(InstanceAddress.of(instance));
     }
 
     /**
@@ -259,14 +259,14 @@ public final class BalancedService {
     public void started(ServiceInstance instance, Object call, boolean hasKey) {
         counter.begin();
         if (!hasKey) {
-            judge.started(InstanceAddress.of(instance), call);
+            detector.started(InstanceAddress.of(instance), call);
         }
     }
 
     /** Records that a call has ended, and logs a verdict even if this was the last call. */
     public void ended(Object call, Outcome outcome) {
         counter.count(outcome);
-        judge.ended(call, outcome);
+        detector.ended(call, outcome);
         if (outcome != Outcome.SUCCEEDED) {
             refresh();
         }

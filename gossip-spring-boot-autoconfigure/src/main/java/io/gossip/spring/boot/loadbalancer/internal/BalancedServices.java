@@ -6,7 +6,7 @@ import io.gossip.spring.boot.internal.AvoidedInstances;
 import io.gossip.spring.boot.internal.OverloadedZones;
 import io.gossip.spring.boot.internal.ServiceSettings;
 import io.gossip.spring.boot.internal.calls.CalledServices;
-import io.gossip.spring.boot.loadbalancer.internal.sickness.Judge;
+import io.gossip.spring.boot.loadbalancer.internal.sickness.OutlierDetector;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -80,7 +80,7 @@ public final class BalancedServices implements AvoidedInstances, CalledServices,
                 settings,
                 connectivity,
                 () -> members.apply(listedAs),
-                new Judge<>(nanoTime, random),
+                new OutlierDetector<>(nanoTime, random),
                 new Zones(name.toString(), settings, ownZone, fellows, nanoTime),
                 failover);
         // It may never have an instance of its own. But a request can spell the name in many ways, so the first one

@@ -23,7 +23,7 @@ public final class RoutingConfiguration {
             GossipNode node,
             EmergencyFile emergency,
             ObjectProvider<CatalogView> members) {
-        FellowInstances fellows = new FellowInstances(node.catalog(), node.serf()::self);
+        CallersByZone fellows = new CallersByZone(node.catalog(), node.serf()::self);
         return new BalancedServices(
                 properties.loadbalancer(),
                 members.getIfAvailable(() -> new CatalogView(node.catalog()))::instances,

@@ -59,7 +59,7 @@ final class HttpCaller implements Caller {
             Instance instance = traffic.atPort(chosen.getPort());
             BalancedService called = instance.ofFallback ? starter.fallback : service;
             if (key == null) {
-                called.judge().started(InstanceAddress.of(chosen), request);
+                called.detector().started(InstanceAddress.of(chosen), request);
             }
             if (!instance.refuses) {
                 return new Sent(instance, outcome -> {

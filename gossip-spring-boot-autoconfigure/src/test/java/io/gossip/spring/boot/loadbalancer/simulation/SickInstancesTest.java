@@ -254,7 +254,7 @@ class SickInstancesTest {
                 assertThat(traffic.avoided()).isZero();
                 assertThat(((HttpCaller) traffic.callers.get(0))
                                 .service
-                                .judge()
+                                .detector()
                                 .ruling()
                                 .paused())
                         .isEmpty();

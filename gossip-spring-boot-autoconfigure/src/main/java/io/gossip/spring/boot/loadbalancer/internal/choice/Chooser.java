@@ -11,7 +11,7 @@ import io.gossip.spring.boot.loadbalancer.internal.Keys;
 import io.gossip.spring.boot.loadbalancer.internal.ListCache;
 import io.gossip.spring.boot.loadbalancer.internal.Ranking;
 import io.gossip.spring.boot.loadbalancer.internal.ZoneShares;
-import io.gossip.spring.boot.loadbalancer.internal.sickness.Judge;
+import io.gossip.spring.boot.loadbalancer.internal.sickness.OutlierDetector;
 import io.gossip.spring.boot.loadbalancer.internal.sickness.Reason;
 import java.util.List;
 import java.util.Objects;
@@ -34,7 +34,7 @@ import org.springframework.util.function.SingletonSupplier;
  *       its own opinion of which instances are sick.
  *   <li>Other calls take {@link Turns}. If the load of zones is bounded, the zones take {@linkplain ZoneTurns turns} first. An
  *       instance passes if the call's {@link Ranking} overrules it. Another one stands in for it if that one has
- *       {@linkplain Judge#isLessBusy fewer open calls}, so calls that do not overlap take strict turns.
+ *       {@linkplain OutlierDetector#isLessBusy fewer open calls}, so calls that do not overlap take strict turns.
  *   <li>If the judge objects to the instance whose turn it is, the call is {@linkplain Moves moved}.
  * </ol>
  *
@@ -76,11 +76,11 @@ public final class Chooser {
      */
     public Chooser(BalancedService service, IntSupplier counter, boolean repeats) {
         boolean weights = service.settings().useWeights() && !repeats;
-        Function<IntSupplier, Turns> newTurns = any -> new Turns(any, service.judge(), weights, !repeats);
+        Function<IntSupplier, Turns> newTurns = any -> new Turns(any, service.detector(), weights, !repeats);
         this.service = service;
         this.turns = newTurns.apply(counter);
         this.moves =
-                new Moves(service, new Turns(new AtomicInteger()::getAndIncrement, service.judge(), weights, false));
+                new Moves(service, new Turns(new AtomicInteger()::getAndIncrement, service.detector(), weights, false));
         this.zoneTurns = SingletonSupplier.of(() -> new ZoneTurns(
                 service.zones(),
                 () -> newTurns.apply(new AtomicInteger(counter.getAsInt())::getAndIncrement),
@@ -114,12 +114,12 @@ public final class Chooser {
         }
         InstanceAddress address = InstanceAddress.of(turn);
         if (ranking.tried().isEmpty() && !call.hasSession) {
-            service.judge().offered(address, pool(turn, offered), shares != null && shares.isRemote(turn));
+            service.detector().offered(address, pool(turn, offered), shares != null && shares.isRemote(turn));
         }
         // The errors of a session's instance may be those of other users.
         Reason reason = call.hasSession && !SelfReport.isUnhealthy(turn)
                 ? null
-                : service.judge().objection(address, call.idempotent);
+                : service.detector().objection(address, call.idempotent);
         if (reason == null) {
             moves.stays();
             return new Choice(turn, null);

@@ -3,7 +3,7 @@ package io.gossip.spring.boot.loadbalancer.internal.choice;
 import io.gossip.spring.boot.internal.SelfReport;
 import io.gossip.spring.boot.loadbalancer.internal.InstanceAddress;
 import io.gossip.spring.boot.loadbalancer.internal.ListCache;
-import io.gossip.spring.boot.loadbalancer.internal.sickness.Judge;
+import io.gossip.spring.boot.loadbalancer.internal.sickness.OutlierDetector;
 import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.IntSupplier;
@@ -24,7 +24,7 @@ final class Turns {
     private static final double GOLDEN_RATIO = 0.618_033_988_749_895;
 
     private final IntSupplier counter;
-    private final Judge<InstanceAddress> judge;
+    private final OutlierDetector<InstanceAddress> detector;
     private final boolean weights;
     private final boolean standIns;
     private final ToDoubleFunction<ServiceInstance> share;
@@ -38,13 +38,13 @@ final class Turns {
 
     /**
      * @param counter returns the number of the next turn; consecutive numbers make a round robin
-     * @param judge tells when the order should change, and which instance is less busy
+     * @param detector tells when the order should change, and which instance is less busy
      * @param weights whether weights count, and not just warm-ups
      * @param standIns whether another instance may take a turn
      */
-    Turns(IntSupplier counter, Judge<InstanceAddress> judge, boolean weights, boolean standIns) {
+    Turns(IntSupplier counter, OutlierDetector<InstanceAddress> detector, boolean weights, boolean standIns) {
         this.counter = counter;
-        this.judge = judge;
+        this.detector = detector;
         this.weights = weights;
         this.standIns = standIns;
         this.share =
@@ -88,15 +88,15 @@ final class Turns {
 
     private boolean standsIn(ServiceInstance other, ServiceInstance turn) {
         return standIns
-                && judge.isLessBusy(InstanceAddress.of(other), InstanceAddress.of(turn))
+                && detector.isLessBusy(InstanceAddress.of(other), InstanceAddress.of(turn))
                 && shareOf(other) == shareOf(turn);
     }
 
     /** Changes the order only between two rounds, so that each instance still has one turn in each. */
     private int place(int inRound, int size) {
         int shift = offset;
-        if (inRound == 0 && order != judge.order()) {
-            int next = judge.order();
+        if (inRound == 0 && order != detector.order()) {
+            int next = detector.order();
             order = next;
             // A retry of the application expects another instance than the last one. Two instances leave no choice.
             shift = size == 2 ? Math.floorMod(next, 2) : (shift + Math.floorMod(next, size - 1)) % size;

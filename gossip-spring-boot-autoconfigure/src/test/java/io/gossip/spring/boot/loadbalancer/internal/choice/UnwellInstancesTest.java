@@ -303,7 +303,7 @@ class UnwellInstancesTest {
         return Stream.generate(() -> {
                     int port = balancer.choose("GET");
                     Object call = new Object();
-                    balancer.service.judge().started(InstanceAddress.of(instance(port)), call);
+                    balancer.service.detector().started(InstanceAddress.of(instance(port)), call);
                     balancer.hosts.pass(Duration.ofMillis(port == slow || port > 10 ? 300 : 10));
                     balancer.service.ended(call, port == failing ? Outcome.FAILED : Outcome.SUCCEEDED);
                     return port;

@@ -24,7 +24,7 @@ import tools.jackson.databind.JsonNode;
 
 /** Stand-ins in a cluster, on real sockets. */
 @Tag("slow")
-class StandInIT {
+class EurekaRegistryIT {
 
     @AutoClose
     private final TestAgent first = started(node("first"));
@@ -147,9 +147,9 @@ class StandInIT {
         VirtualClock clock = new VirtualClock();
         try (GossipNode a = node("a").start();
                 GossipNode b = node("b", a).start();
-                OldServers none = new OldServers(List.of())) {
-            StandIn atA = new StandIn(a, new Offers(a), none, Duration.ofSeconds(40), clock::nanoTime, clock);
-            StandIn atB = new StandIn(b, new Offers(b), none, Duration.ofSeconds(40), clock::nanoTime, clock);
+                LegacyEurekaServers none = new LegacyEurekaServers(List.of())) {
+            EurekaRegistry atA = new EurekaRegistry(a, new Offers(a), none, Duration.ofSeconds(40), clock::nanoTime, clock);
+            EurekaRegistry atB = new EurekaRegistry(b, new Offers(b), none, Duration.ofSeconds(40), clock::nanoTime, clock);
             atA.leases().register(Registrations.instance("one"));
             clock.advance(Duration.ofSeconds(39));
             patiently().until(() -> {
@@ -214,7 +214,7 @@ class StandInIT {
 
     @Test
     void anInstanceThatAnAgentHasPassedOnDoesNotComeBackFromTheOldServers() throws Exception {
-        try (OldServers servers = new OldServers(List.of(first.url()))) {
+        try (LegacyEurekaServers servers = new LegacyEurekaServers(List.of(first.url()))) {
             servers.register(Registrations.instance("one"));
             patiently().until(() -> first.ids().contains("one"));
             servers.fetch();

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Overrides of an instance that has moved. An agent plays the old server, behind a proxy that can keep its list old, as Eureka does. */
-class OldServersIT {
+class LegacyEurekaServersIT {
 
     private static final Key KEY = new Key("billing", "one");
     private static final String STATUS = "apps/billing/one/status";
@@ -35,7 +35,7 @@ class OldServersIT {
 
     private final List<Status> takenOver = new CopyOnWriteArrayList<>();
     private HttpServer proxy;
-    private OldServers servers;
+    private LegacyEurekaServers servers;
     private int markers;
     private volatile @Nullable String oldList;
     private volatile boolean losesChanges;
@@ -47,7 +47,7 @@ class OldServersIT {
         proxy.createContext("/", this::pass);
         proxy.start();
         servers =
-                new OldServers(List.of("http://127.0.0.1:" + proxy.getAddress().getPort()));
+                new LegacyEurekaServers(List.of("http://127.0.0.1:" + proxy.getAddress().getPort()));
         servers.start(copy -> takenOver.add(copy.override()));
         patiently().until(servers::haveAnswered);
         servers.register(instance("one"));

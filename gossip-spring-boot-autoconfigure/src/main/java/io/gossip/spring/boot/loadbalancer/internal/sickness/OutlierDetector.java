@@ -18,20 +18,20 @@ import org.jspecify.annotations.Nullable;
  * Decides from the results of one caller's calls which instances of a service it avoids: those that are worse than
  * their {@link Peers}, as far as the {@link Accounts} allow.
  *
- * <p>Any thread may call it, and none waits. Results are handled {@linkplain Serial one after another}, and those who
+ * <p>Any thread may call it, and none waits. Results are handled {@linkplain SerialExecutor one after another}, and those who
  * choose an instance read the last {@link Ruling}.
  *
  * @param <K> identifies an instance
  */
-public final class Judge<K> {
+public final class OutlierDetector<K> {
 
     /** What is usual is learned only when no instance has been sick for this long. */
     private static final long CALM = Duration.ofSeconds(10).toNanos();
 
     private final LongSupplier nanoTime;
-    private final Serial serial = new Serial();
+    private final SerialExecutor serial = new SerialExecutor();
     private final OpenCalls open = new OpenCalls();
-    private final Usual usual = new Usual();
+    private final Baseline baseline = new Baseline();
     private final Peers<K> peers;
     private final Accounts accounts;
     private final ZoneWatch zone;
@@ -42,11 +42,11 @@ public final class Judge<K> {
     private volatile Ruling<K> ruling = new Ruling<>(Map.of(), Set.of(), false, Set.of());
 
     /** @param random returns numbers from 0 to 1 */
-    public Judge(LongSupplier nanoTime, DoubleSupplier random) {
+    public OutlierDetector(LongSupplier nanoTime, DoubleSupplier random) {
         long now = nanoTime.getAsLong();
         this.nanoTime = nanoTime;
         this.peers = new Peers<>(random, now);
-        this.accounts = new Accounts(usual, random, now);
+        this.accounts = new Accounts(baseline, random, now);
         this.zone = new ZoneWatch(random, now);
         this.lastTrouble = now - CALM;
     }
@@ -162,7 +162,7 @@ public final class Judge<K> {
     private void run(LongConsumer task) {
         long now = nanoTime.getAsLong();
         serial.run(() -> {
-            for (OpenCalls.OpenCall late; (late = open.nextLate(now - usual.latency.lateAfter())) != null; ) {
+            for (OpenCalls.OpenCall late; (late = open.nextLate(now - baseline.latency.lateAfter())) != null; ) {
                 late(late.instance(), now);
             }
             task.accept(now);
@@ -187,7 +187,7 @@ public final class Judge<K> {
         long duration = now - call.began();
         Outcome outcome = reported != Outcome.ABANDONED
                 ? reported
-                : usual.delayOf(instance, duration) > 0 ? Outcome.FAILED : Outcome.SHED;
+                : baseline.delayOf(instance, duration) > 0 ? Outcome.FAILED : Outcome.SHED;
         boolean sent = outcome != Outcome.UNSENT;
         instance.workload.ended(call.late(), outcome != Outcome.SUCCEEDED);
         // Instances may fail together, and avoiding the first must not be blamed for the failures of the others.
@@ -209,7 +209,7 @@ public final class Judge<K> {
         if (outcome == Outcome.SUCCEEDED) {
             instance.contradicted = true;
             if (!instance.avoided) {
-                usual.latency.add(duration);
+                baseline.latency.add(duration);
             }
             if (!call.late()) {
                 instance.wasQuick();
@@ -231,7 +231,7 @@ public final class Judge<K> {
                 }
             });
         }
-        usual.add(instance, outcome, now - call.began(), calm, !ruling.avoided().isEmpty() || ruling.spreads());
+        baseline.add(instance, outcome, now - call.began(), calm, !ruling.avoided().isEmpty() || ruling.spreads());
     }
 
     private boolean tellsOfZone(CalledInstance instance) {

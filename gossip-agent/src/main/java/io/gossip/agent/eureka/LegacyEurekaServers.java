@@ -5,7 +5,7 @@ import static java.util.function.Predicate.not;
 import static java.util.stream.Collectors.toMap;
 
 import io.gossip.agent.eureka.Instance.Status;
-import io.gossip.agent.internal.Complaints;
+import io.gossip.agent.internal.RateLimitedLog;
 import io.gossip.runtime.DaemonThreadFactory;
 import io.gossip.runtime.Printable;
 import io.gossip.spring.boot.internal.Poller;
@@ -44,12 +44,12 @@ import tools.jackson.databind.node.ObjectNode;
  * an agent, which handles them for the instances of both sides. While no server answers, the agent uses their last
  * list.
  */
-final class OldServers implements AutoCloseable {
+final class LegacyEurekaServers implements AutoCloseable {
 
     /** Metadata by which agents recognise their own instances in a server's answer, where they may be outdated. */
     static final String MARK = "gossip-agent";
 
-    private static final Logger log = LoggerFactory.getLogger(OldServers.class);
+    private static final Logger log = LoggerFactory.getLogger(LegacyEurekaServers.class);
     private static final Duration BETWEEN_FETCHES = Duration.ofSeconds(2);
     private static final byte[] NOTHING = {};
 
@@ -69,7 +69,7 @@ final class OldServers implements AutoCloseable {
     /** The latest request for the status of an instance that waits for the forwarding thread. */
     private final Map<Key, Object> queued = new ConcurrentHashMap<>();
 
-    private final Complaints complaints = new Complaints(log);
+    private final RateLimitedLog complaints = new RateLimitedLog(log);
     private volatile Consumer<Instance> overridden = copy -> {};
     private volatile List<Instance> instances = List.of();
     private volatile boolean asked;
@@ -77,7 +77,7 @@ final class OldServers implements AutoCloseable {
     private byte[] lastAnswer = NOTHING;
     private Map<Key, Status> listedOverrides = Map.of();
 
-    OldServers(List<String> urls) {
+    LegacyEurekaServers(List<String> urls) {
         this.servers = new ServerClient(urls);
     }
 
@@ -123,10 +123,10 @@ final class OldServers implements AutoCloseable {
             if (!Arrays.equals(answer, lastAnswer)) {
                 List<Instance> found = read(InstanceReader.parse(answer));
                 synchronized (this) {
-                    instances = found.stream().filter(not(OldServers::isCopy)).toList();
+                    instances = found.stream().filter(not(LegacyEurekaServers::isCopy)).toList();
                 }
                 listedOverrides = found.stream()
-                        .filter(OldServers::isCopy)
+                        .filter(LegacyEurekaServers::isCopy)
                         .collect(toMap(Instance::key, Instance::override, (one, other) -> one));
                 lastAnswer = answer;
             }
@@ -154,7 +154,7 @@ final class OldServers implements AutoCloseable {
             for (JsonNode instance : application.path("instance")) {
                 try {
                     found.add(InstanceReader.read(instance));
-                } catch (Refusal e) {
+                } catch (RejectedRequestException e) {
                     complaints.warn(
                             "instance",
                             "Ignoring an instance of "
@@ -186,7 +186,7 @@ final class OldServers implements AutoCloseable {
         byte[] answer = servers.send("GET", path(key), NOTHING);
         Optional<Instance> copy = Optional.ofNullable(answer)
                 .map(json -> InstanceReader.read(InstanceReader.parse(json).path("instance")))
-                .filter(OldServers::isCopy);
+                .filter(LegacyEurekaServers::isCopy);
         Status now = copy.map(Instance::override).orElse(Status.UNKNOWN);
         Status before = now == Status.UNKNOWN ? overrides.remove(key) : overrides.put(key, now);
         return now == Objects.requireNonNullElse(before, Status.UNKNOWN) ? Optional.empty() : copy;
@@ -258,7 +258,7 @@ final class OldServers implements AutoCloseable {
         try {
             return servers.send(method, path(key) + rest, NOTHING) != null;
         } catch (IOException e) {
-            throw new Refusal(
+            throw new RejectedRequestException(
                     HttpStatus.BAD_GATEWAY,
                     "The instance is registered at the Eureka servers, and none has taken the request: "
                             + e.getMessage());
@@ -316,7 +316,7 @@ final class OldServers implements AutoCloseable {
     private void attempt(Requests requests) {
         try {
             requests.send();
-        } catch (IOException | Refusal e) {
+        } catch (IOException | RejectedRequestException e) {
             complaints.warn("forward", "Cannot pass a request on to the Eureka servers: " + e.getMessage());
         }
     }

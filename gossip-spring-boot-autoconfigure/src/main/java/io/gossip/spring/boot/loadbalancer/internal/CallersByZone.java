@@ -11,7 +11,7 @@ import java.util.stream.Collectors;
  * Counts the instances of this application's own service in each zone, because they make the same calls. Suspected ones
  * probably make none, and those without a zone call all zones alike. Takes no lock.
  */
-final class FellowInstances implements Supplier<Map<String, Integer>> {
+final class CallersByZone implements Supplier<Map<String, Integer>> {
 
     private record Counted(Catalog catalog, Map<String, Integer> byZone) {}
 
@@ -19,7 +19,7 @@ final class FellowInstances implements Supplier<Map<String, Integer>> {
     private final Supplier<Member> self;
     private volatile Counted counted = new Counted(Catalog.EMPTY, Map.of());
 
-    FellowInstances(ServiceCatalog catalog, Supplier<Member> self) {
+    CallersByZone(ServiceCatalog catalog, Supplier<Member> self) {
         this.catalog = catalog;
         this.self = self;
     }

@@ -10,9 +10,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-class SerialTest {
+class SerialExecutorTest {
 
-    private final Serial serial = new Serial();
+    private final SerialExecutor serial = new SerialExecutor();
     private int count;
 
     @Test

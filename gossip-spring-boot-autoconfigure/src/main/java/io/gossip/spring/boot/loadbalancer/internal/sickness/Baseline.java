@@ -6,7 +6,7 @@ import io.gossip.spring.boot.internal.Outcome;
  * What calls lose and how long they take under round robin. It is learned while no instance is sick: at other times,
  * results may include the harm that other callers do by moving their calls.
  */
-final class Usual {
+final class Baseline {
 
     /** A service that loses this share of its calls has an outage, which is not usual. */
     private static final double OUTAGE = 0.5;

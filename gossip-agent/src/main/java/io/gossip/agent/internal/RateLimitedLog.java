@@ -5,12 +5,12 @@ import java.time.Duration;
 import org.slf4j.Logger;
 
 /** Logs each kind of warning at most once a minute. Thread-safe. */
-public final class Complaints {
+public final class RateLimitedLog {
 
     private final LogLimiter limiter = new LogLimiter(System::nanoTime, Duration.ofMinutes(1), 100);
     private final Logger log;
 
-    public Complaints(Logger log) {
+    public RateLimitedLog(Logger log) {
         this.log = log;
     }
 

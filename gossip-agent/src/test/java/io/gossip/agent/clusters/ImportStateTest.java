@@ -28,7 +28,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The hosts a and b have the addresses 1 and 2 at first. An address without an answer refuses connections. */
-class LinkTest {
+class ImportStateTest {
 
     private final Map<String, List<Integer>> addresses = new HashMap<>(Map.of("a", List.of(1), "b", List.of(2)));
     private final Map<Integer, Exporters.Requests> answers = new HashMap<>();
@@ -39,9 +39,9 @@ class LinkTest {
     private int leftOut;
     private boolean lacksThreads;
 
-    private final Link link = new Link(
+    private final ImportState link = new ImportState(
             ExportReaderTest.WEST,
-            new ExportReader(ExportReaderTest.WEST, Room.ALL, (service, reason) -> leftOut++),
+            new ExportReader(ExportReaderTest.WEST, ImportQuota.ALL, (service, reason) -> leftOut++),
             () -> failures++,
             () -> nanos);
 
@@ -51,7 +51,7 @@ class LinkTest {
                 @Override
                 public List<InetAddress> addressesOf(URI url) {
                     return addresses.get(url.getHost()).stream()
-                            .map(LinkTest::address)
+                            .map(ImportStateTest::address)
                             .toList();
                 }
 
@@ -60,7 +60,7 @@ class LinkTest {
                     return known -> next(address == null ? 0 : address.getAddress()[3], known);
                 }
             },
-            Link.PACE,
+            ImportState.PACE,
             link,
             this::execute,
             () -> nanos);
@@ -167,9 +167,9 @@ class LinkTest {
         answers.put(1, whole("x"));
         passSeconds(1);
 
-        nanos += Link.STALE_AFTER.toNanos();
+        nanos += ImportState.STALE_AFTER.toNanos();
 
-        assertThat(link.age()).isGreaterThanOrEqualTo(Link.STALE_AFTER);
+        assertThat(link.age()).isGreaterThanOrEqualTo(ImportState.STALE_AFTER);
         assertThat(instances()).isNull();
     }
 
@@ -282,7 +282,7 @@ class LinkTest {
 
         passSeconds(600);
 
-        assertThat(link.age()).isLessThanOrEqualTo(Link.PAUSE);
+        assertThat(link.age()).isLessThanOrEqualTo(ImportState.PAUSE);
         assertThat(failures).isZero();
         assertThat(asked).hasSize(1_200);
     }
@@ -322,7 +322,7 @@ class LinkTest {
         passSeconds(1);
         assertThat(live()).containsExactly("y");
 
-        nanos += Link.STALE_AFTER.toNanos();
+        nanos += ImportState.STALE_AFTER.toNanos();
         assertThat(live()).isEmpty();
     }
 
@@ -363,7 +363,7 @@ class LinkTest {
     }
 
     private List<ProxiedInstance> instances() {
-        Link.Listing whole = link.whole("billing-west");
+        ImportState.Listing whole = link.whole("billing-west");
         return whole == null ? null : whole.instances();
     }
 

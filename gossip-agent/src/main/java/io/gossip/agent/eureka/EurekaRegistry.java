@@ -25,14 +25,14 @@ import org.slf4j.LoggerFactory;
  * has the leases of another one, or until every client has had the time to renew, be told that it is unknown, and
  * register again.
  */
-final class StandIn {
+final class EurekaRegistry {
 
     static final Duration TICK = Duration.ofMillis(250);
 
-    private static final Logger log = LoggerFactory.getLogger(StandIn.class);
+    private static final Logger log = LoggerFactory.getLogger(EurekaRegistry.class);
 
     private final GossipNode node;
-    private final OldServers oldServers;
+    private final LegacyEurekaServers legacyServers;
     private final Leases leases;
     private final Agents agents;
     private final FetchedRegistry listing;
@@ -43,16 +43,16 @@ final class StandIn {
     private @Nullable AllInstances listed;
     private volatile boolean complete;
 
-    StandIn(
+    EurekaRegistry(
             GossipNode node,
             Offers offers,
-            OldServers oldServers,
+            LegacyEurekaServers legacyServers,
             Duration warmUp,
             LongSupplier nanoTime,
             InstantSource clock) {
         Supplier<String> name = () -> node.serf().self().name(); // changes after a conflict
         this.node = node;
-        this.oldServers = oldServers;
+        this.legacyServers = legacyServers;
         this.leases = new Leases(name, offers.cluster()::check, nanoTime, clock);
         this.agents = new Agents(name, offers, leases);
         this.listing = new FetchedRegistry(nanoTime, clock);
@@ -74,8 +74,8 @@ final class StandIn {
         hadCompany = node.serf().members().size() > 1;
         boolean anotherIsComplete = agents.receive();
         leases.expire();
-        oldServers.forget(leases::hasReplaced);
-        if (!complete && (hasWarmedUp() || (anotherIsComplete && oldServers.haveAnswered() && hasAllMembers()))) {
+        legacyServers.forget(leases::hasReplaced);
+        if (!complete && (hasWarmedUp() || (anotherIsComplete && legacyServers.haveAnswered() && hasAllMembers()))) {
             complete = true;
             log.info("Answering the fetches of Eureka clients");
         }
@@ -89,7 +89,7 @@ final class StandIn {
     }
 
     private boolean hasWarmedUp() {
-        return nanoTime.getAsLong() - started >= warmUp.toNanos() && oldServers.wereAsked();
+        return nanoTime.getAsLong() - started >= warmUp.toNanos() && legacyServers.wereAsked();
     }
 
     /** The catalog leaves out a member while its metadata is being fetched. */
@@ -116,7 +116,7 @@ final class StandIn {
     /** The parts stay the same objects until they change, which makes the comparison cheap. */
     private synchronized void update() {
         AllInstances now = new AllInstances(
-                oldServers.instances(),
+                legacyServers.instances(),
                 leases.snapshot().instances(),
                 node.catalog().current());
         if (!now.equals(listed)) {

@@ -1,6 +1,6 @@
 package io.gossip.agent.clusters;
 
-import io.gossip.agent.internal.Complaints;
+import io.gossip.agent.internal.RateLimitedLog;
 import io.gossip.discovery.internal.ProxiedInstance;
 import io.gossip.spring.boot.internal.export.ExportPoller;
 import io.gossip.spring.boot.internal.export.ExportPoller.Received;
@@ -16,7 +16,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** What an import has received from its {@link ExportPoller}, and whether that is still current. Any thread may read it. */
-final class Link implements ExportPoller.Receiver<Map<String, List<ProxiedInstance>>> {
+final class ImportState implements ExportPoller.Receiver<Map<String, List<ProxiedInstance>>> {
 
     /** Long enough to wait for one frozen exporter, and to ask the others. */
     static final Duration STALE_AFTER = Duration.ofSeconds(10);
@@ -29,7 +29,7 @@ final class Link implements ExportPoller.Receiver<Map<String, List<ProxiedInstan
     /** Long enough for two exporters to restart one after the other. Then something is wrong, even if the import is empty. */
     static final Duration PARTIAL_FOR = Export.CUT_OFF_FOR.multipliedBy(2);
 
-    private static final Logger log = LoggerFactory.getLogger(Link.class);
+    private static final Logger log = LoggerFactory.getLogger(ImportState.class);
 
     /** The instances of one service in one answer. */
     record Listing(List<ProxiedInstance> instances, Duration age) {}
@@ -38,7 +38,7 @@ final class Link implements ExportPoller.Receiver<Map<String, List<ProxiedInstan
     private final ExportReader reader;
     private final Runnable countFailure;
     private final LongSupplier nanoTime;
-    private final Complaints complaints = new Complaints(log);
+    private final RateLimitedLog complaints = new RateLimitedLog(log);
     private volatile Received<Map<String, List<ProxiedInstance>>> whole;
     private volatile List<Received<Map<String, List<ProxiedInstance>>>> partials = List.of();
     private volatile long answeredNanos;
@@ -46,7 +46,7 @@ final class Link implements ExportPoller.Receiver<Map<String, List<ProxiedInstan
     /** Until when the list counts as confirmed. */
     private volatile long currentUntilNanos;
 
-    Link(ImportSettings settings, ExportReader reader, Runnable countFailure, LongSupplier nanoTime) {
+    ImportState(ImportSettings settings, ExportReader reader, Runnable countFailure, LongSupplier nanoTime) {
         this.settings = settings;
         this.reader = reader;
         this.countFailure = countFailure;

@@ -9,7 +9,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
  * Runs short tasks one after another on the threads that submit them. No thread waits: one that finds another at work
  * leaves its task to that one.
  */
-final class Serial {
+final class SerialExecutor {
 
     private final Queue<Runnable> waiting = new ConcurrentLinkedQueue<>();
     private final AtomicBoolean busy = new AtomicBoolean();

@@ -7,16 +7,16 @@ import org.springframework.boot.context.properties.bind.Binder;
  * How much one import may hold. An agent's list has a limit, and the imports get equal parts of it, so that no other cluster
  * can crowd out another one, or the Eureka clients of this one.
  */
-record Room(int instances, int bytes) {
+record ImportQuota(int instances, int bytes) {
 
-    static final Room ALL = new Room(Exporters.MAX_INSTANCES, Exporters.MAX_BYTES);
+    static final ImportQuota ALL = new ImportQuota(Exporters.MAX_INSTANCES, Exporters.MAX_BYTES);
 
     /** Eureka clients may take as much as all imports, and the list has room for a fifth more. */
     private static final int SHARE_BESIDE_EUREKA = 5;
 
-    static Room forEach(int imports, Binder binder) {
+    static ImportQuota forEach(int imports, Binder binder) {
         boolean eureka = !Values.text(binder, "gossip.agent.eureka.enabled").matches("(?i)|false|off|no|0");
         int parts = imports * (eureka ? SHARE_BESIDE_EUREKA : 1);
-        return new Room(ALL.instances / parts, ALL.bytes / parts);
+        return new ImportQuota(ALL.instances / parts, ALL.bytes / parts);
     }
 }
