@@ -59,7 +59,7 @@ public final class GossipNode implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(GossipNode.class);
 
     /** How many members are asked to let this node into the cluster again under a new name. */
-    private static final int MOST_ASKED = 5;
+    private static final int MAX_ASKED = 5;
 
     /** Keys have no owner during the first attempt to join, but for no longer than this. */
     private static final Duration OWNERS_WAIT = Duration.ofSeconds(5);
@@ -272,7 +272,7 @@ public final class GossipNode implements AutoCloseable {
         List<String> members = serf.members().stream()
                 .filter(member ->
                         member.status() == MemberStatus.ALIVE && !member.name().equals(conflict.name()))
-                .limit(MOST_ASKED)
+                .limit(MAX_ASKED)
                 .map(member -> member.address().toString())
                 .toList();
         String name = conflict.name() + "-"

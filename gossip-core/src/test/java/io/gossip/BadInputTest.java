@@ -62,7 +62,7 @@ class BadInputTest {
     private static final int ALL = 5;
 
     /** The memory that may still be in use after all packets, in bytes. */
-    private static final long MOST_HEAP = 5_000_000;
+    private static final long MAX_HEAP = 5_000_000;
 
     /** What loading or generating one class may allocate. */
     private static final long BYTES_PER_CLASS = 50_000;
@@ -153,7 +153,7 @@ class BadInputTest {
                         Reason.CHECKSUM,
                         Reason.LABEL);
         assertThat(logLines.most()).as(logLines.toString()).isLessThanOrEqualTo(LINES);
-        assertThat(heapInUse() - heapBefore).isLessThan(MOST_HEAP);
+        assertThat(heapInUse() - heapBefore).isLessThan(MAX_HEAP);
     }
 
     @Test

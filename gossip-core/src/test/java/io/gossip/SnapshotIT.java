@@ -24,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 class SnapshotIT {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     private final List<Process> processes = new ArrayList<>();
 
@@ -48,19 +48,19 @@ class SnapshotIT {
                         .start()) {
             String port = String.valueOf(Loopback.freePort());
             Path first = run(port, two.advertisedAddress().toString());
-            await().atMost(PATIENCE).until(() -> isAlive(one) && isAlive(two));
+            await().atMost(TIMEOUT).until(() -> isAlive(one) && isAlive(two));
             for (int i = 1; i <= 20; i++) {
                 send(one, "old " + i);
             }
-            await().atMost(PATIENCE).until(() -> !events(first).isEmpty());
+            await().atMost(TIMEOUT).until(() -> !events(first).isEmpty());
             processes.get(0).destroyForcibly().waitFor(); // possibly in the middle of the events
             send(two, "missed");
 
             Path second = run(port);
-            await().atMost(PATIENCE).until(() -> events(second).contains("missed"));
-            await().atMost(PATIENCE).until(() -> isAlive(one) && isAlive(two));
+            await().atMost(TIMEOUT).until(() -> events(second).contains("missed"));
+            await().atMost(TIMEOUT).until(() -> isAlive(one) && isAlive(two));
             send(one, "new");
-            await().atMost(PATIENCE).until(() -> events(second).contains("new"));
+            await().atMost(TIMEOUT).until(() -> events(second).contains("new"));
             assertThat(events(second)).doesNotHaveDuplicates().doesNotContainAnyElementsOf(events(first));
         }
     }

@@ -72,8 +72,8 @@ record AgentProperties(
 
     private static final ConfigurationPropertyName ROOT = ConfigurationPropertyName.of("gossip.agent");
 
-    private static final Duration SHORTEST = Duration.ofMillis(100);
-    private static final Duration LONGEST = Duration.ofHours(1);
+    private static final Duration MIN_DURATION = Duration.ofMillis(100);
+    private static final Duration MAX_DURATION = Duration.ofHours(1);
 
     /**
      * Reads and checks the properties.
@@ -143,7 +143,7 @@ record AgentProperties(
         } catch (IllegalArgumentException malformed) {
             throw invalid;
         }
-        if (duration.compareTo(SHORTEST) < 0 || duration.compareTo(LONGEST) > 0) {
+        if (duration.compareTo(MIN_DURATION) < 0 || duration.compareTo(MAX_DURATION) > 0) {
             throw invalid;
         }
         return duration;

@@ -76,7 +76,7 @@ public class ChoiceBenchmark extends MicroBenchmark {
         ServiceInstance chosen = Objects.requireNonNull(
                 Objects.requireNonNull(balancer.choose(request).block()).getServer());
         Object call = new Object();
-        service.judge().started(InstanceAddress.of(chosen), call);
+        service.detector().started(InstanceAddress.of(chosen), call);
         service.ended(call, chosen.getPort() <= sick ? Outcome.FAILED : Outcome.SUCCEEDED);
         return chosen;
     }

@@ -14,7 +14,7 @@ import java.util.concurrent.CompletableFuture;
  */
 public final class JoinStorm {
 
-    private static final long PATIENCE_NANOS = 120_000_000_000L;
+    private static final long TIMEOUT_NANOS = 120_000_000_000L;
 
     private JoinStorm() {}
 
@@ -60,7 +60,7 @@ public final class JoinStorm {
                 started.add(node.get());
             }
             while (!started.stream().allMatch(node -> node.serf().members().size() == nodes)) {
-                if (System.nanoTime() - start > PATIENCE_NANOS) {
+                if (System.nanoTime() - start > TIMEOUT_NANOS) {
                     throw new IllegalStateException("not together after two minutes");
                 }
                 Thread.sleep(1);

@@ -12,7 +12,7 @@ import org.openjdk.jmh.annotations.Setup;
 public class QueueBenchmark extends MicroBenchmark {
 
     private static final int LENGTHS = 200;
-    private static final int SHORTEST = 40;
+    private static final int MIN_BYTES = 40;
 
     /** How many pieces wait. */
     @Param({"100", "1000", "10000", "100000"})
@@ -32,7 +32,7 @@ public class QueueBenchmark extends MicroBenchmark {
         node.learn(16, new Packets(Packets.framing(false, false)));
         queue = node.node().addBroadcastQueue();
         fill();
-        piece = Bytes.of(new byte[SHORTEST + LENGTHS / 2]);
+        piece = Bytes.of(new byte[MIN_BYTES + LENGTHS / 2]);
     }
 
     /** One more piece, and the one that was sent most, which is the shortest and oldest of those, is dropped. */
@@ -56,7 +56,7 @@ public class QueueBenchmark extends MicroBenchmark {
 
     private void fill() {
         for (int i = queue.size(); i < pieces; i++) {
-            queue.add(Bytes.of(new byte[SHORTEST + i % LENGTHS]), () -> {});
+            queue.add(Bytes.of(new byte[MIN_BYTES + i % LENGTHS]), () -> {});
         }
     }
 }

@@ -65,7 +65,7 @@ public record MemberlistConfig(
         Set<Refinement> refinements) {
 
     /** Greater than the decimal logarithm of any number of nodes. */
-    private static final int LARGEST_SCALE = 10;
+    private static final int MAX_SCALE = 10;
 
     /** Lowest supported version of the memberlist protocol. */
     public static final int PROTOCOL_MIN = 1;
@@ -119,7 +119,7 @@ public record MemberlistConfig(
      * nanoseconds.
      */
     private static Duration longestProbeInterval(ProbeConfig probing, SuspicionConfig suspicion) {
-        int longestSuspicion = suspicion.multiplier() * suspicion.maxTimeoutMultiplier() * LARGEST_SCALE;
+        int longestSuspicion = suspicion.multiplier() * suspicion.maxTimeoutMultiplier() * MAX_SCALE;
         return Settings.LONGEST.dividedBy(Math.max(longestSuspicion, probing.awarenessMaxMultiplier()));
     }
 

@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 @Internal
 public final class NamedList<T> {
 
-    private static final int LONGEST_RUN = 64;
+    private static final int MAX_RUN = 64;
 
     private final Runs<T> all;
     private final Function<? super T, String> nameOf;
@@ -110,7 +110,7 @@ public final class NamedList<T> {
         List<Object> content = new ArrayList<>(Arrays.asList(all.runs[run]));
         content.remove(placeIn(run, name));
         int end = run + 1;
-        if (content.size() < LONGEST_RUN / 4 && end < all.runs.length) {
+        if (content.size() < MAX_RUN / 4 && end < all.runs.length) {
             content.addAll(Arrays.asList(all.runs[end++]));
         }
         return new NamedList<>(nameOf, all.replace(run, end, content));
@@ -200,7 +200,7 @@ public final class NamedList<T> {
         /** A copy in which the runs from {@code first} to before {@code end} are replaced by runs of similar length. */
         Runs<T> replace(int first, int end, List<?> content) {
             long size = content.size();
-            int count = (content.size() + LONGEST_RUN - 1) / LONGEST_RUN;
+            int count = (content.size() + MAX_RUN - 1) / MAX_RUN;
             Object[][] next = Arrays.copyOf(runs, runs.length - (end - first) + count);
             System.arraycopy(runs, end, next, first + count, runs.length - end);
             for (int run = 0; run < count; run++) {

@@ -20,7 +20,7 @@ import java.util.Set;
 public record Query(
         String name, Bytes payload, Set<String> nodes, Map<String, String> tags, Duration timeout, int relays) {
 
-    static final Duration LONGEST = Duration.ofDays(1);
+    static final Duration MAX_TIMEOUT = Duration.ofDays(1);
 
     /**
      * Checks and copies the values.
@@ -34,7 +34,7 @@ public record Query(
      * @throws IllegalArgumentException if a number is not allowed
      */
     public Query {
-        if (timeout.isNegative() || timeout.compareTo(LONGEST) > 0 || relays < 0 || relays > 255) {
+        if (timeout.isNegative() || timeout.compareTo(MAX_TIMEOUT) > 0 || relays < 0 || relays > 255) {
             throw new IllegalArgumentException("query '" + name + "' with a timeout of " + timeout + " and " + relays
                     + " relays: a timeout of up to a day and 0 to 255 relays are allowed");
         }

@@ -28,7 +28,7 @@ public final class ReceivedQuery {
         this.name = name;
         this.payload = payload;
         this.from = from;
-        this.deadlineNanos = nanoTime.getAsLong() + Math.min(Math.max(0, timeoutNanos), Query.LONGEST.toNanos());
+        this.deadlineNanos = nanoTime.getAsLong() + Math.min(Math.max(0, timeoutNanos), Query.MAX_TIMEOUT.toNanos());
         this.nanoTime = nanoTime;
         this.answer = answer;
     }

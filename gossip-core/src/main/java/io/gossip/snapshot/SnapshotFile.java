@@ -47,7 +47,7 @@ public final class SnapshotFile implements AutoCloseable {
     private static final int MAX_BYTES = 1 << 26;
 
     /** The file is replaced when it is longer than this and twice as long as after the last time. */
-    private static final int SHORTEST_TO_REPLACE = 128 * 1024;
+    private static final int MIN_BYTES_TO_REPLACE = 128 * 1024;
 
     private static final long RETRY_NANOS = 30_000_000_000L;
 
@@ -318,7 +318,7 @@ public final class SnapshotFile implements AutoCloseable {
         Files.move(next, file, StandardCopyOption.ATOMIC_MOVE);
         out = new FileOutputStream(file.toFile(), true);
         length = content.length;
-        longest = Math.max(SHORTEST_TO_REPLACE, 2L * content.length);
+        longest = Math.max(MIN_BYTES_TO_REPLACE, 2L * content.length);
         compacted.accept(nanoTime.getAsLong() - start);
     }
 

@@ -33,7 +33,7 @@ final class CompressionLayer {
     private static final int BUFFER_BYTES = 8192;
 
     /** Type byte, map header, both keys, the algorithm, and the shortest header of the content. */
-    private static final int LEAST_OVERHEAD = 1 + 1 + 5 + 1 + 4 + 1;
+    private static final int MIN_OVERHEAD = 1 + 1 + 5 + 1 + 4 + 1;
 
     private final List<Compressor> readable;
     private final WireOutput compressed = new WireOutput(0);
@@ -71,7 +71,7 @@ final class CompressionLayer {
     /** Appends the compressed form if it is smaller than the content, as required for packets; returns whether it is. */
     boolean compressIfSmaller(ByteBuffer content, WireOutput out) {
         int length = content.remaining();
-        if (length <= LEAST_OVERHEAD || !encode(content, length - LEAST_OVERHEAD - 1)) {
+        if (length <= MIN_OVERHEAD || !encode(content, length - MIN_OVERHEAD - 1)) {
             return false;
         }
         int start = out.length();

@@ -15,7 +15,7 @@ import java.util.Arrays;
 final class LzwEncoder {
 
     private static final int NONE = 0;
-    private static final int LEAST_SLOTS = 64;
+    private static final int MIN_SLOTS = 64;
 
     /** 2^32 divided by the golden ratio, which spreads neighbouring numbers over the upper bits. */
     private static final int SPREAD = 0x9E3779B9;
@@ -121,7 +121,7 @@ final class LzwEncoder {
 
     /** Every byte of input creates at most one string. */
     private void makeRoomFor(int inputLength) {
-        int most = Math.min(Lzw.TABLE_SIZE, Math.max(LEAST_SLOTS / 2, inputLength));
+        int most = Math.min(Lzw.TABLE_SIZE, Math.max(MIN_SLOTS / 2, inputLength));
         slots = 2 * Integer.highestOneBit(2 * most - 1);
         hashShift = Integer.numberOfLeadingZeros(slots) + 1;
         if (slots > strings.length) {

@@ -17,7 +17,7 @@ import org.awaitility.core.ConditionTimeoutException;
 final class Encounter implements AutoCloseable {
 
     /** Probe, suspicion and the news of it, an agent's times; and a loaded machine. */
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     /** Worth compressing. */
     private static final String LENGTH = "-" + "long".repeat(50);
@@ -158,7 +158,7 @@ final class Encounter implements AutoCloseable {
     private void eventually(String what, Callable<Boolean> condition) {
         try {
             await(what)
-                    .atMost(PATIENCE)
+                    .atMost(TIMEOUT)
                     .pollDelay(Duration.ZERO)
                     .pollInterval(Duration.ofMillis(20))
                     .until(condition);

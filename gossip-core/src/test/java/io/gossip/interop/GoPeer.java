@@ -29,7 +29,7 @@ final class GoPeer {
     /** The current {@code serf}, which {@link #build} compiles as well. */
     static final Path SERF = BINARIES.resolve("serf");
 
-    private static final Duration PATIENCE = Duration.ofSeconds(15);
+    private static final Duration TIMEOUT = Duration.ofSeconds(15);
 
     private final Process process;
     private final Writer commands;
@@ -102,7 +102,7 @@ final class GoPeer {
             throw new UncheckedIOException(e);
         }
         await(command)
-                .atMost(PATIENCE)
+                .atMost(TIMEOUT)
                 .pollDelay(Duration.ZERO)
                 .pollInterval(Duration.ofMillis(5))
                 .until(() -> reply(before) != null);
@@ -115,7 +115,7 @@ final class GoPeer {
 
     /** Waits for a line that has all the parts. */
     private void awaitLine(String... parts) {
-        await(String.join(" ", parts)).atMost(PATIENCE).until(() -> saw(parts));
+        await(String.join(" ", parts)).atMost(TIMEOUT).until(() -> saw(parts));
     }
 
     /** All that it has printed. */

@@ -32,7 +32,7 @@ import java.util.stream.Stream;
 /** A node of the engine under test, on real sockets. */
 final class JavaPeer implements Peer {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(10);
+    private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
     private final String name;
     private final String address;
@@ -106,7 +106,7 @@ final class JavaPeer implements Peer {
 
     @Override
     public void setMeta(String meta) {
-        await(memberlist.updateMeta(dialect.meta(meta), PATIENCE));
+        await(memberlist.updateMeta(dialect.meta(meta), TIMEOUT));
     }
 
     @Override
@@ -131,7 +131,7 @@ final class JavaPeer implements Peer {
                     .filter(member -> !member.name().equals(name))
                     .forEach(member -> await(memberlist.sendReliable(member.address(), farewell)));
         }
-        await(memberlist.leave(PATIENCE));
+        await(memberlist.leave(TIMEOUT));
     }
 
     /** Closes the sockets without a word, which is all that others notice when a process is killed. */
@@ -187,7 +187,7 @@ final class JavaPeer implements Peer {
     }
 
     private static <T> T await(CompletableFuture<T> outcome) {
-        return outcome.orTimeout(PATIENCE.toSeconds() * 2, TimeUnit.SECONDS).join();
+        return outcome.orTimeout(TIMEOUT.toSeconds() * 2, TimeUnit.SECONDS).join();
     }
 
     private final class Application implements NodeDelegate {

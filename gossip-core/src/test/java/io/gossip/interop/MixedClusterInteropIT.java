@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 class MixedClusterInteropIT {
 
     private static final int EACH = 3;
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
     private static final Duration CALM = Duration.ofSeconds(60);
 
     /** Nodes that the gossip of the Go nodes misses learn of the others by a push/pull, the first of which comes within a minute. */
@@ -50,7 +50,7 @@ class MixedClusterInteropIT {
         await().atMost(FIRST_EXCHANGE).until(this::everybodySeesEverybody);
 
         await().during(CALM)
-                .atMost(CALM.plus(PATIENCE))
+                .atMost(CALM.plus(TIMEOUT))
                 .pollInterval(Duration.ofSeconds(1))
                 .until(() -> suspicionsOfJava() + suspicionsOfGo() == 0);
         assertThat(everybodySeesEverybody()).isTrue();
@@ -58,8 +58,8 @@ class MixedClusterInteropIT {
 
         GoMemberlist victim = go.remove(EACH - 1);
         victim.kill();
-        await("the counters count").atMost(PATIENCE).until(() -> suspicionsOfJava() > 0 && suspicionsOfGo() > 0);
-        await().atMost(PATIENCE).until(() -> everybody().noneMatch(peer -> peer.sees(victim, victim.name())));
+        await("the counters count").atMost(TIMEOUT).until(() -> suspicionsOfJava() > 0 && suspicionsOfGo() > 0);
+        await().atMost(TIMEOUT).until(() -> everybody().noneMatch(peer -> peer.sees(victim, victim.name())));
         // Its host has refused connections, which Java nodes tell each other and Go nodes, too.
         assertThat(go.stream().flatMap(peer -> peer.log().stream()))
                 .noneMatch(line -> line.contains("ailed to decode") || line.contains("not supported"));

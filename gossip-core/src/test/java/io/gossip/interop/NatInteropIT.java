@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 @Tag("slow")
 class NatInteropIT {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(20);
+    private static final Duration TIMEOUT = Duration.ofSeconds(20);
     private static final int ENOUGH = 5;
 
     private final Loopback addresses = Loopback.manyPorts();
@@ -48,12 +48,12 @@ class NatInteropIT {
     }
 
     private void assertAcksArrive(List<JavaPeer> nodes) {
-        await().atMost(PATIENCE)
+        await().atMost(TIMEOUT)
                 .until(() -> running.stream()
                         .allMatch(one -> running.stream().allMatch(other -> one.sees(other, other.name()))));
         for (JavaPeer node : nodes) {
             int before = node.acks();
-            await().atMost(PATIENCE).until(() -> node.acks() >= before + ENOUGH);
+            await().atMost(TIMEOUT).until(() -> node.acks() >= before + ENOUGH);
             node.assertContent();
         }
     }

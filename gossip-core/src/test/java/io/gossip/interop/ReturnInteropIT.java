@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 @Tag("slow")
 class ReturnInteropIT {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(20);
+    private static final Duration TIMEOUT = Duration.ofSeconds(20);
 
     /** Much sooner than the next push/pull, in half a minute. */
     private static final Duration SOON = Duration.ofSeconds(8);
@@ -41,14 +41,14 @@ class ReturnInteropIT {
         Peer leaver = go("leaver", address);
         second.join(first.address());
         leaver.join(first.address());
-        await().atMost(PATIENCE).until(() -> sees(first, leaver) && sees(second, leaver));
+        await().atMost(TIMEOUT).until(() -> sees(first, leaver) && sees(second, leaver));
         leaver.leave();
-        await().atMost(PATIENCE).until(() -> first.sawLeaving(leaver) && second.sawLeaving(leaver));
+        await().atMost(TIMEOUT).until(() -> first.sawLeaving(leaver) && second.sawLeaving(leaver));
         leaver.kill();
 
         Peer seed = go("seed", addresses.next());
         seed.join(first.address());
-        await().atMost(PATIENCE).until(() -> sees(first, seed) && sees(second, seed));
+        await().atMost(TIMEOUT).until(() -> sees(first, seed) && sees(second, seed));
         Peer back = go("leaver", address);
         back.join(seed.address());
         await().atMost(SOON).until(() -> sees(first, back) && sees(second, back));

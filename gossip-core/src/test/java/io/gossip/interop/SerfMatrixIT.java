@@ -54,7 +54,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Tag("slow")
 class SerfMatrixIT {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
     private static final Bytes KEY_BY_JAVA = bytes("0123456789abcdef0123456789abcdef");
     private static final Bytes KEY_BY_GO = bytes("fedcba9876543210fedcba9876543210");
     private static final double TOLERANCE = 0.2;
@@ -312,7 +312,7 @@ class SerfMatrixIT {
         assertThat(second.serf().members()).extracting(Member::name).containsExactly("twin", "voter");
         second.close();
         await().during(Duration.ofSeconds(3))
-                .atMost(PATIENCE)
+                .atMost(TIMEOUT)
                 .until(() -> voter.members().get("twin").equals(new GoAgent.Row(first.address(), "alive", "")));
         assertThat(first.status("twin")).isEqualTo("alive");
         worked(Row.NAME_OF_AGENT);
@@ -388,6 +388,6 @@ class SerfMatrixIT {
     }
 
     private static ConditionFactory soon() {
-        return await().atMost(PATIENCE);
+        return await().atMost(TIMEOUT);
     }
 }

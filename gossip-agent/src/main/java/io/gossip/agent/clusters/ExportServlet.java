@@ -2,8 +2,8 @@ package io.gossip.agent.clusters;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.gossip.agent.internal.RateLimitedLog;
 import io.gossip.agent.internal.Http;
+import io.gossip.agent.internal.RateLimitedLog;
 import io.gossip.spring.boot.internal.export.Exporters;
 import io.micrometer.core.instrument.Counter;
 import jakarta.servlet.http.HttpServlet;
@@ -178,7 +178,7 @@ final class ExportServlet extends HttpServlet {
         try {
             return version.whole
                             && version.tag.equals(known)
-                            && version.replaced.await(Exporters.LONGEST_WAIT.toNanos(), TimeUnit.NANOSECONDS)
+                            && version.replaced.await(Exporters.MAX_WAIT.toNanos(), TimeUnit.NANOSECONDS)
                     ? current
                     : version;
         } catch (InterruptedException e) {

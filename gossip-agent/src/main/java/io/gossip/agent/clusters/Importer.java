@@ -3,8 +3,8 @@ package io.gossip.agent.clusters;
 import static java.util.function.Predicate.not;
 
 import io.gossip.GossipNode;
-import io.gossip.agent.internal.RateLimitedLog;
 import io.gossip.agent.internal.Offers;
+import io.gossip.agent.internal.RateLimitedLog;
 import io.gossip.discovery.Catalog;
 import io.gossip.discovery.internal.ProxiedInstance;
 import io.gossip.runtime.DaemonThreadFactory;
@@ -46,7 +46,8 @@ final class Importer implements SmartLifecycle {
     /** Every offer travels to all members, so the changes of all imports are collected for this long after one. */
     private static final Duration BETWEEN_OFFERS = Duration.ofMillis(200);
 
-    private record Import(ExportPoller<?> poller, ImportState link, ImportQuota room, List<ServiceCopy> copies, Counter errors) {}
+    private record Import(
+            ExportPoller<?> poller, ImportState link, ImportQuota room, List<ServiceCopy> copies, Counter errors) {}
 
     /** Needs no shutdown: each request has a time limit, and idle threads end. */
     private final Executor requests = Executors.newCachedThreadPool(new DaemonThreadFactory("gossip-request"));

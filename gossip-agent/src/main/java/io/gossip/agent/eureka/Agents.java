@@ -1,7 +1,7 @@
 package io.gossip.agent.eureka;
 
-import io.gossip.agent.internal.RateLimitedLog;
 import io.gossip.agent.internal.Offers;
+import io.gossip.agent.internal.RateLimitedLog;
 import io.gossip.discovery.internal.ProxiedInstance;
 import io.gossip.runtime.Printable;
 import java.util.ArrayList;

@@ -51,8 +51,8 @@ final class EurekaServer implements SmartLifecycle {
     public void start() {
         properties.check();
         LegacyEurekaServers legacyServers = new LegacyEurekaServers(properties.servers());
-        EurekaRegistry standIn =
-                new EurekaRegistry(node, offers, legacyServers, properties.warmUp(), System::nanoTime, InstantSource.system());
+        EurekaRegistry standIn = new EurekaRegistry(
+                node, offers, legacyServers, properties.warmUp(), System::nanoTime, InstantSource.system());
         EurekaServlet servlet =
                 new EurekaServlet(standIn.leases(), legacyServers, standIn::listing, properties.password());
 

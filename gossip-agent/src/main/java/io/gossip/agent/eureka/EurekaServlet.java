@@ -3,8 +3,8 @@ package io.gossip.agent.eureka;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.gossip.agent.eureka.Instance.Status;
-import io.gossip.agent.internal.RateLimitedLog;
 import io.gossip.agent.internal.Http;
+import io.gossip.agent.internal.RateLimitedLog;
 import io.gossip.runtime.Printable;
 import jakarta.servlet.http.HttpServlet;
 import jakarta.servlet.http.HttpServletRequest;
@@ -180,7 +180,8 @@ final class EurekaServlet extends HttpServlet {
         }
         byte[] body = request.getInputStream().readNBytes(MAX_REQUEST_BYTES + 1);
         if (body.length > MAX_REQUEST_BYTES) {
-            throw new RejectedRequestException(HttpStatus.CONTENT_TOO_LARGE, "A request may have " + MAX_REQUEST_BYTES + " bytes");
+            throw new RejectedRequestException(
+                    HttpStatus.CONTENT_TOO_LARGE, "A request may have " + MAX_REQUEST_BYTES + " bytes");
         }
         Instance instance =
                 InstanceReader.read((xml ? XmlReader.parse(body) : InstanceReader.parse(body)).path("instance"));
@@ -242,7 +243,8 @@ final class EurekaServlet extends HttpServlet {
 
     private static Status status(HttpServletRequest request) {
         return InstanceReader.status(String.valueOf(request.getParameter("value")))
-                .orElseThrow(() -> RejectedRequestException.invalid("value must be one of " + List.of(Status.values())));
+                .orElseThrow(
+                        () -> RejectedRequestException.invalid("value must be one of " + List.of(Status.values())));
     }
 
     private static Key key(List<String> path) {

@@ -123,7 +123,9 @@ final class LegacyEurekaServers implements AutoCloseable {
             if (!Arrays.equals(answer, lastAnswer)) {
                 List<Instance> found = read(InstanceReader.parse(answer));
                 synchronized (this) {
-                    instances = found.stream().filter(not(LegacyEurekaServers::isCopy)).toList();
+                    instances = found.stream()
+                            .filter(not(LegacyEurekaServers::isCopy))
+                            .toList();
                 }
                 listedOverrides = found.stream()
                         .filter(LegacyEurekaServers::isCopy)

@@ -242,7 +242,7 @@ class ImportStateTest {
         assertThat(asked).hasSize(20);
 
         answers.put(1, known -> {
-            nanos += Exporters.LONGEST_WAIT.toNanos();
+            nanos += Exporters.MAX_WAIT.toNanos();
             return null;
         });
         tick();

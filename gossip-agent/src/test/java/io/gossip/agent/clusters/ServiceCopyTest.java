@@ -181,7 +181,8 @@ class ServiceCopyTest {
     @Test
     void sightingsPushTheLongestUnconfirmedInstancesOutOfAFullImport() {
         for (ImportQuota room : List.of(
-                new ImportQuota(3, 1_000_000), new ImportQuota(1_000, 3 * instance("a").bytes()))) {
+                new ImportQuota(3, 1_000_000),
+                new ImportQuota(1_000, 3 * instance("a").bytes()))) {
             ServiceCopy billing = started();
             agents.clear();
             agents.add(billing);

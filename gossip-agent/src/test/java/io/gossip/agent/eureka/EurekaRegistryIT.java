@@ -148,8 +148,10 @@ class EurekaRegistryIT {
         try (GossipNode a = node("a").start();
                 GossipNode b = node("b", a).start();
                 LegacyEurekaServers none = new LegacyEurekaServers(List.of())) {
-            EurekaRegistry atA = new EurekaRegistry(a, new Offers(a), none, Duration.ofSeconds(40), clock::nanoTime, clock);
-            EurekaRegistry atB = new EurekaRegistry(b, new Offers(b), none, Duration.ofSeconds(40), clock::nanoTime, clock);
+            EurekaRegistry atA =
+                    new EurekaRegistry(a, new Offers(a), none, Duration.ofSeconds(40), clock::nanoTime, clock);
+            EurekaRegistry atB =
+                    new EurekaRegistry(b, new Offers(b), none, Duration.ofSeconds(40), clock::nanoTime, clock);
             atA.leases().register(Registrations.instance("one"));
             clock.advance(Duration.ofSeconds(39));
             patiently().until(() -> {

@@ -201,7 +201,8 @@ class FormatTest {
             byte[] damaged =
                     Arrays.copyOf(valid, random.nextInt(4) == 0 ? 1 + random.nextInt(valid.length) : valid.length);
             damaged[random.nextInt(damaged.length)] = (byte) random.nextInt();
-            assertThat(catchThrowable(() -> fromXml(damaged))).matches(e -> e == null || e instanceof RejectedRequestException);
+            assertThat(catchThrowable(() -> fromXml(damaged)))
+                    .matches(e -> e == null || e instanceof RejectedRequestException);
         }
         assertThatExceptionOfType(RejectedRequestException.class)
                 .isThrownBy(() -> fromXml("<a>".repeat(20_000).getBytes(UTF_8)))

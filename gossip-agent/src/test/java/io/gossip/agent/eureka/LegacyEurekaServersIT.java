@@ -46,8 +46,8 @@ class LegacyEurekaServersIT {
         proxy = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         proxy.createContext("/", this::pass);
         proxy.start();
-        servers =
-                new LegacyEurekaServers(List.of("http://127.0.0.1:" + proxy.getAddress().getPort()));
+        servers = new LegacyEurekaServers(
+                List.of("http://127.0.0.1:" + proxy.getAddress().getPort()));
         servers.start(copy -> takenOver.add(copy.override()));
         patiently().until(servers::haveAnswered);
         servers.register(instance("one"));

@@ -38,7 +38,7 @@ import org.springframework.boot.web.server.Ssl;
 class QueuedHandshakesIT {
 
     private static final String PASSWORD = "sesame";
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     private final ExecutorService clients = Executors.newCachedThreadPool();
     private TomcatWebServer server;
@@ -85,7 +85,7 @@ class QueuedHandshakesIT {
             for (int i = 0; i < QueuedHandshakes.MAX_WAITING; i++) {
                 crowd.add(clients.submit(this::askOnce));
             }
-            await().atMost(PATIENCE).until(() -> turns.getQueueLength() == QueuedHandshakes.MAX_WAITING);
+            await().atMost(TIMEOUT).until(() -> turns.getQueueLength() == QueuedHandshakes.MAX_WAITING);
 
             assertThatIOException().isThrownBy(this::askOnce).isNotInstanceOf(SocketTimeoutException.class);
             assertThat(ask(established)).startsWith("HTTP/1.1 200");
@@ -117,7 +117,7 @@ class QueuedHandshakesIT {
 
     private SSLSocket connect() throws IOException {
         SSLSocket socket = (SSLSocket) sockets.createSocket(InetAddress.getLoopbackAddress(), server.getPort());
-        socket.setSoTimeout((int) PATIENCE.toMillis() / 2);
+        socket.setSoTimeout((int) TIMEOUT.toMillis() / 2);
         return socket;
     }
 

@@ -187,7 +187,7 @@ class EndpointsReferenceTest {
         page.putAll("export", List.of(Exporters.PATH));
         page.put("list whole", code(Exporters.field(true)));
         page.put("list partial", code(Exporters.field(false)));
-        page.put("export-wait", Exporters.LONGEST_WAIT.toSeconds());
+        page.put("export-wait", Exporters.MAX_WAIT.toSeconds());
         List<String> fields = Stream.of(Code.type("agent.clusters.Export$Entry").getRecordComponents())
                 .map(RecordComponent::getName)
                 .toList();

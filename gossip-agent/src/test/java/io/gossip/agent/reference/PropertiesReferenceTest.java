@@ -51,8 +51,8 @@ class PropertiesReferenceTest {
         agentDefaults().forEach((name, value) -> page.put("default " + name, code(text(value))));
         page.put(
                 "check-range",
-                code(text(Code.constant("agent.AgentProperties", "SHORTEST"))) + " to "
-                        + code(text(Code.constant("agent.AgentProperties", "LONGEST"))));
+                code(text(Code.constant("agent.AgentProperties", "MIN_DURATION"))) + " to "
+                        + code(text(Code.constant("agent.AgentProperties", "MAX_DURATION"))));
 
         page.check();
     }

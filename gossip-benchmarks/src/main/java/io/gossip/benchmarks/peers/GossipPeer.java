@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
 public final class GossipPeer implements Peer {
 
     /** An application that sends faster than the cluster can take waits for its earlier events. */
-    private static final int MOST_UNSENT = 4_000;
+    private static final int MAX_UNSENT = 4_000;
 
     private final GossipThreads threads;
 
@@ -48,7 +48,7 @@ public final class GossipPeer implements Peer {
         GossipNode node =
                 threads.node(port, seed).onEvent(event -> report(event, view)).start();
         node.serf().onEvent(event -> view.saw(event.text()));
-        Semaphore unsent = new Semaphore(MOST_UNSENT);
+        Semaphore unsent = new Semaphore(MAX_UNSENT);
         return new Node() {
             @Override
             public void update(String value) {

@@ -49,7 +49,7 @@ public final class ProxiedInstances {
     private static final int PER_PAGE = 32;
 
     /** Any two pages that end because they are full exceed the size of one; this many further ones always have room in the index. */
-    private static final int MOST_EARLY_ENDS = Attachment.MAX_PAGES - 2 * (MAX_BYTES / Pages.MAX_BYTES) - 1;
+    private static final int MAX_EARLY_ENDS = Attachment.MAX_PAGES - 2 * (MAX_BYTES / Pages.MAX_BYTES) - 1;
 
     private static final Comparator<ProxiedInstance> ORDER =
             Comparator.comparing(ProxiedInstance::service).thenComparing(ProxiedInstance::id);
@@ -136,7 +136,7 @@ public final class ProxiedInstances {
             next.lengths.put(instance, length);
             total += length;
             boolean full = used + length > Pages.MAX_BYTES;
-            if (pages.isEmpty() || full || (beginsPage(instance) && earlyEnds++ < MOST_EARLY_ENDS)) {
+            if (pages.isEmpty() || full || (beginsPage(instance) && earlyEnds++ < MAX_EARLY_ENDS)) {
                 pages.add(new ArrayList<>());
                 used = 0;
             }

@@ -54,7 +54,7 @@ public final class AdvertiseAddress implements OwnAddress {
     private static final Logger log = LoggerFactory.getLogger(AdvertiseAddress.class);
 
     /** How long the start waits until the seeds' names are resolved. */
-    private static final Duration PATIENCE = Duration.ofSeconds(2);
+    private static final Duration TIMEOUT = Duration.ofSeconds(2);
 
     private static final InetAddress LOOPBACK = Addresses.literal("advertise", "127.0.0.1");
 
@@ -115,7 +115,7 @@ public final class AdvertiseAddress implements OwnAddress {
         CompletableFuture<InetAddress> found = new CompletableFuture<>();
         inBackground(() -> found.complete(best()));
         try {
-            return found.get(PATIENCE.toMillis(), TimeUnit.MILLISECONDS);
+            return found.get(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
         } catch (TimeoutException slow) {
             return choose(candidates());
         } catch (InterruptedException e) {

@@ -22,7 +22,7 @@ public final class SeedLookup implements AddressLookup {
     private static final Pattern SERVICE = Pattern.compile("_[^.]+\\._(tcp|udp)\\..+", Pattern.CASE_INSENSITIVE);
 
     /** Each target takes a look-up of its own, and all must end within seconds. The next attempt draws others. */
-    static final int MOST_TARGETS = 32;
+    static final int MAX_TARGETS = 32;
 
     private final String servers;
     private final AddressLookup hosts;
@@ -59,7 +59,7 @@ public final class SeedLookup implements AddressLookup {
         Collections.shuffle(targets);
         List<InetSocketAddress> nodes = new ArrayList<>();
         String failure = "";
-        for (InetSocketAddress target : targets.subList(0, Math.min(targets.size(), MOST_TARGETS))) {
+        for (InetSocketAddress target : targets.subList(0, Math.min(targets.size(), MAX_TARGETS))) {
             try {
                 nodes.addAll(hosts.find(target.getHostString(), target.getPort()));
             } catch (UnknownHostException e) {

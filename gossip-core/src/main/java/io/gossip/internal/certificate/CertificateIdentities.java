@@ -50,8 +50,8 @@ public final class CertificateIdentities implements Identities, ChainedProofs {
     /** That of an RSA key of 4,096 bits. It fits into a packet beside all tags. */
     private static final int MAX_SIGNATURE_BYTES = 512;
 
-    private static final int MOST_WAITING = 1_000;
-    private static final int MOST_KNOWN = 4_096;
+    private static final int MAX_WAITING = 1_000;
+    private static final int MAX_KNOWN = 4_096;
     private static final String PROPERTY = "credentials";
 
     private final Supplier<KeyMaterial> credentials;
@@ -67,7 +67,7 @@ public final class CertificateIdentities implements Identities, ChainedProofs {
 
         @Override
         protected boolean removeEldestEntry(Map.Entry<Bytes, CertifiedKey> eldest) {
-            return size() > MOST_KNOWN;
+            return size() > MAX_KNOWN;
         }
     };
 
@@ -109,7 +109,7 @@ public final class CertificateIdentities implements Identities, ChainedProofs {
         this.labels = labels;
         this.node = node;
         this.loop = loop;
-        this.executor = DaemonThreadFactory.executor("gossip-" + node + "-identities", 1, MOST_WAITING);
+        this.executor = DaemonThreadFactory.executor("gossip-" + node + "-identities", 1, MAX_WAITING);
         this.own = Own.of(credentials.get());
         requireUsable(own);
     }

@@ -25,7 +25,7 @@ public final class CurrentCredentials implements Supplier<KeyMaterial> {
     private static final Logger log = LoggerFactory.getLogger(CurrentCredentials.class);
 
     /** Clocks that are further apart are wrong, and the start of the application should not hang because of that. */
-    private static final Duration LONGEST_WAIT = Duration.ofSeconds(30);
+    private static final Duration MAX_WAIT = Duration.ofSeconds(30);
 
     /**
      * What was decided about the last offer of the application.
@@ -72,7 +72,7 @@ public final class CurrentCredentials implements Supplier<KeyMaterial> {
     public void awaitValidity() {
         Instant from = get().ownChain().validFrom();
         Duration wait = Duration.between(clock.instant(), from);
-        if (wait.isNegative() || wait.compareTo(LONGEST_WAIT) > 0) {
+        if (wait.isNegative() || wait.compareTo(MAX_WAIT) > 0) {
             return;
         }
         log.info("Waiting until {}, when the certificate of this node becomes valid", from);

@@ -44,7 +44,7 @@ final class LocalNodes {
     private static final int SHARED_BY_ALL_USERS = 01777;
 
     /** More than run on one machine. A limit is needed because every user can write to the directory. */
-    private static final int MOST_FILES = 1000;
+    private static final int MAX_FILES = 1000;
 
     /**
      * A node on this machine.
@@ -175,7 +175,7 @@ final class LocalNodes {
                 if (entry != null && isRunning(file)) {
                     entries.add(entry);
                 }
-                if (++count == MOST_FILES) {
+                if (++count == MAX_FILES) {
                     break;
                 }
             }

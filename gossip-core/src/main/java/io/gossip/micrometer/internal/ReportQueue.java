@@ -23,7 +23,7 @@ import org.slf4j.LoggerFactory;
 final class ReportQueue {
 
     /** Ten seconds of a busy node, in less than a megabyte. */
-    static final int MOST_WAITING = 65_536;
+    static final int MAX_WAITING = 65_536;
 
     private static final Logger log = LoggerFactory.getLogger(ReportQueue.class);
 
@@ -82,7 +82,7 @@ final class ReportQueue {
 
     private boolean append(Report report, long value) {
         int size = waiting.reports.size();
-        if (size == MOST_WAITING) {
+        if (size == MAX_WAITING) {
             return false;
         }
         if (size == waiting.values.length) {

@@ -25,7 +25,7 @@ final class InboundLimit extends InboundHandler {
     private static final Logger log = LoggerFactory.getLogger(InboundLimit.class);
 
     private static final long FIRST_REST_NANOS = 5_000_000L;
-    private static final long LONGEST_REST_NANOS = 1_000_000_000L;
+    private static final long MAX_REST_NANOS = 1_000_000_000L;
 
     private final EventLoop loop;
     private final LogLimiter limiter;
@@ -108,6 +108,6 @@ final class InboundLimit extends InboundHandler {
         limiter.log("accept", "", more -> log.warn("Failed to accept a stream ({} more like this)", more, cause));
         ctx.channel().config().setAutoRead(false);
         loop.schedule(restNanos, () -> ctx.channel().config().setAutoRead(true));
-        restNanos = Math.min(2 * restNanos, LONGEST_REST_NANOS);
+        restNanos = Math.min(2 * restNanos, MAX_REST_NANOS);
     }
 }

@@ -83,15 +83,15 @@ class SeedLookupIT {
         dns.srv(
                 SERVICE,
                 "p",
-                IntStream.rangeClosed(1, SeedLookup.MOST_TARGETS + 8).toArray());
+                IntStream.rangeClosed(1, SeedLookup.MAX_TARGETS + 8).toArray());
         hosts.put("p.", "127.0.0.2");
         Set<InetSocketAddress> drawn = new HashSet<>();
         for (int attempt = 0; attempt < 30; attempt++) {
             List<InetSocketAddress> nodes = lookup.find(SERVICE, 7946);
-            assertThat(nodes).hasSize(SeedLookup.MOST_TARGETS);
+            assertThat(nodes).hasSize(SeedLookup.MAX_TARGETS);
             drawn.addAll(nodes);
         }
-        assertThat(drawn).hasSize(SeedLookup.MOST_TARGETS + 8);
+        assertThat(drawn).hasSize(SeedLookup.MAX_TARGETS + 8);
     }
 
     /** On a host of its own, whose DNS server is that of the program below. */

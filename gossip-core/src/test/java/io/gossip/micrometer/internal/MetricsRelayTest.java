@@ -57,7 +57,7 @@ class MetricsRelayTest {
 
     @Test
     void dropsSamplesButKeepsTheLatestStatesIfTooManyReportsWait() {
-        for (int i = 0; i < ReportQueue.MOST_WAITING + 3; i++) {
+        for (int i = 0; i < ReportQueue.MAX_WAITING + 3; i++) {
             relay.packetSent(1);
         }
         relay.nodesCounted(NodeState.ALIVE, 2);
@@ -70,7 +70,7 @@ class MetricsRelayTest {
             runThread();
             assertThat(log.messagesOf("ReportQueue")).singleElement().asString().contains("lack 3 measurements");
         }
-        assertThat(received.subList(ReportQueue.MOST_WAITING, received.size()))
+        assertThat(received.subList(ReportQueue.MAX_WAITING, received.size()))
                 .containsExactly("nodesCounted[DEAD, 1]", "healthScore[4]", "closed[]", "nodesCounted[ALIVE, 1]");
 
         relay.died();

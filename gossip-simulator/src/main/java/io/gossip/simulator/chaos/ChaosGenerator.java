@@ -57,7 +57,7 @@ public final class ChaosGenerator {
     /** Creates a generator. */
     public ChaosGenerator() {}
 
-    private static final int MOST_FAULTS = 10;
+    private static final int MAX_FAULTS = 10;
 
     private final List<Kind> kinds = List.of(
             new Kind(5, draw -> new Loss(draw.share(0.01, 0.6), draw.links())),
@@ -133,7 +133,7 @@ public final class ChaosGenerator {
         RandomParameters draw = new RandomParameters(random, nodes);
         List<TimedFault> faults = new ArrayList<>();
         int killed = 0;
-        for (int i = random.nextInt(MOST_FAULTS); i >= 0; i--) {
+        for (int i = random.nextInt(MAX_FAULTS); i >= 0; i--) {
             TimedFault timed = timed(draw, length);
             if (timed.fault() instanceof Kill && ++killed > nodes / 2) {
                 continue;

@@ -18,7 +18,7 @@ enum Plot {
     KILLED_PROCESS,
     LOST_HOST,
     ALL_BUT_ONE_LOST,
-    MOST_LOST,
+    MAX_LOST,
     JOBS,
     BATCHES,
     CRASH_LOOP,
@@ -39,9 +39,9 @@ enum Plot {
     static final Duration LEAVE = Duration.ofSeconds(12);
 
     /** No story lasts longer. */
-    static final Duration LONGEST = Duration.ofMinutes(7);
+    static final Duration MAX_DURATION = Duration.ofMinutes(7);
 
-    private static final int MOST_GUESTS = 100;
+    private static final int MAX_GUESTS = 100;
 
     /**
      * Draws a story of this kind.
@@ -50,7 +50,7 @@ enum Plot {
      * @param at when the story begins
      */
     List<TimedFault> faults(RandomParameters draw, int most, Duration at) {
-        return FaultScript.parse(text(draw, Math.max(1, Math.min(MOST_GUESTS, most - draw.nodes())))).faults().stream()
+        return FaultScript.parse(text(draw, Math.max(1, Math.min(MAX_GUESTS, most - draw.nodes())))).faults().stream()
                 .map(timed -> new TimedFault(at.plus(timed.at()), timed.lasts(), timed.fault()))
                 .toList();
     }
@@ -58,12 +58,12 @@ enum Plot {
     private String text(RandomParameters draw, int room) {
         String last = "n" + draw.nodes();
         Duration outage = draw.time(20_000, 120_000);
-        Duration minutes = draw.time(240_000, (int) LONGEST.toMillis());
+        Duration minutes = draw.time(240_000, (int) MAX_DURATION.toMillis());
         return switch (this) {
             case KILLED_PROCESS -> words("kill", last, "for 0s");
             case LOST_HOST -> words("kill", last, "silent for 0s");
             case ALL_BUT_ONE_LOST -> words("crash", hostsAfter(1, draw), "silent replaced for", outage);
-            case MOST_LOST -> words("guests", Math.max(1, room * 3 / 5), "50ms 1h for", draw.time(40_000, 50_000));
+            case MAX_LOST -> words("guests", Math.max(1, room * 3 / 5), "50ms 1h for", draw.time(40_000, 50_000));
             case JOBS -> withVictim(draw, minutes, "guests 50 10s", draw.time(2_500, 5_000), "jobs");
             case BATCHES -> withVictim(draw, minutes, "flip", draw.time(10_000, 20_000), "45s guests 10 0s 1h jobs");
             case CRASH_LOOP ->

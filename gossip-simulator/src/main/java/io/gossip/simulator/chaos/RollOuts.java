@@ -21,12 +21,12 @@ import java.util.stream.Collectors;
 final class RollOuts {
 
     /** One host after another takes many minutes in a large cluster, and finds nothing that a small one would not. */
-    private static final int MOST_NODES = 24;
+    private static final int MAX_NODES = 24;
 
     private RollOuts() {}
 
     static boolean fit(RecoveryPhase recovery) {
-        return recovery.running().size() <= MOST_NODES;
+        return recovery.running().size() <= MAX_NODES;
     }
 
     static boolean haveKeys(RecoveryPhase recovery, int count) {

@@ -17,7 +17,7 @@ import java.util.Set;
 public final class Shrinker {
 
     private static final int FEWEST_NODES = 3;
-    private static final Duration SHORTEST = Duration.ofMillis(10);
+    private static final Duration MIN_DURATION = Duration.ofMillis(10);
 
     private final int maxRuns;
 
@@ -155,7 +155,7 @@ public final class Shrinker {
         List<TimedFault> milder = new ArrayList<>();
         for (int divisor = 8; divisor > 1 && !timed.isForever(); divisor /= 2) {
             Duration shorter = Duration.ofMillis(timed.lasts().toMillis() / divisor);
-            if (shorter.compareTo(SHORTEST) >= 0) {
+            if (shorter.compareTo(MIN_DURATION) >= 0) {
                 milder.add(new TimedFault(timed.at(), shorter, timed.fault()));
             }
         }

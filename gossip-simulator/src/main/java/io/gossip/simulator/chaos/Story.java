@@ -40,7 +40,7 @@ final class Story {
     /** Those that the other outages do not cover. */
     private static final Plot[] PLOTS = {
         Plot.ALL_BUT_ONE_LOST,
-        Plot.MOST_LOST,
+        Plot.MAX_LOST,
         Plot.JOBS,
         Plot.BATCHES,
         Plot.CRASH_LOOP,
@@ -107,7 +107,7 @@ final class Story {
 
     /** Returns when the outage and all that began during it have ended. */
     private Duration outage() {
-        boolean plotsFit = (long) LONG * shortMillis >= Plot.LONGEST.toMillis();
+        boolean plotsFit = (long) LONG * shortMillis >= Plot.MAX_DURATION.toMillis();
         Duration end = switch (draw.below(plotsFit ? 12 : 8)) {
             case 0, 1 -> add(now, lengthy(), new Partition(new Targets.Share(0.5)));
             case 2, 3 -> later(add(now, lengthy(), absence()), deployment(now.plus(brief())));

@@ -30,9 +30,9 @@ import picocli.CommandLine.Spec;
 @SuppressWarnings("NullAway.Init") // picocli fills the fields
 final class ChaosCommand implements Callable<Integer> {
 
-    private static final int LEAST_NODES = 3;
-    private static final Duration SHORTEST = Duration.ofSeconds(1);
-    private static final Duration LONGEST = Duration.ofHours(24);
+    private static final int MIN_NODES = 3;
+    private static final Duration MIN_DURATION = Duration.ofSeconds(1);
+    private static final Duration MAX_DURATION = Duration.ofHours(24);
 
     /** Within which catalogs should be right again; the rule allows more. */
     private static final Duration AIM = Duration.ofSeconds(30);
@@ -141,13 +141,13 @@ final class ChaosCommand implements Callable<Integer> {
     }
 
     private void check() {
-        Settings.atLeast("--nodes", nodes, LEAST_NODES);
+        Settings.atLeast("--nodes", nodes, MIN_NODES);
         Settings.atLeast("--runs", runs, 1);
-        if (duration.compareTo(SHORTEST) < 0 || duration.compareTo(LONGEST) > 0) {
+        if (duration.compareTo(MIN_DURATION) < 0 || duration.compareTo(MAX_DURATION) > 0) {
             throw new ConfigurationException(
                     "--duration",
                     Notation.duration(duration),
-                    Notation.duration(SHORTEST) + " to " + Notation.duration(LONGEST));
+                    Notation.duration(MIN_DURATION) + " to " + Notation.duration(MAX_DURATION));
         }
     }
 }

@@ -18,7 +18,7 @@ import picocli.CommandLine.Spec;
 final class FaultsCommand implements Runnable {
 
     private static final int INDENT = 2;
-    private static final int LEAST_WIDTH = 32;
+    private static final int MIN_WIDTH = 32;
 
     /** A longer syntax gets a line of its own, so that the table fits 80 columns. */
     private static final int WIDEST_SYNTAX = 47;
@@ -58,7 +58,7 @@ final class FaultsCommand implements Runnable {
     private String table(Map<String, String> lines) {
         int longest = lines.keySet().stream().mapToInt(String::length).max().orElse(0);
         int left = Math.min(longest, WIDEST_SYNTAX) + 1;
-        int right = Math.max(LEAST_WIDTH, spec.usageMessage().width() - left);
+        int right = Math.max(MIN_WIDTH, spec.usageMessage().width() - left);
         TextTable table = TextTable.forColumns(
                 Help.defaultColorScheme(spec.commandLine().getColorScheme().ansi()),
                 new Column(left, 0, Overflow.SPAN),

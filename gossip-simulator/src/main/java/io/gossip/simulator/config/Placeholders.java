@@ -13,12 +13,12 @@ record Placeholders(UnaryOperator<@Nullable String> file, UnaryOperator<@Nullabl
     private static final Pattern INNERMOST = Pattern.compile("\\$\\{([^${}:]+)(?::([^{}]*))?}");
 
     /** Enough for nested placeholders; ends those that refer to themselves. */
-    private static final int MOST_ROUNDS = 20;
+    private static final int MAX_ROUNDS = 20;
 
     /** @throws ConfigurationException if a name has neither a value nor a default */
     String resolve(String property, String text) {
         String resolved = text;
-        for (int round = 0; round < MOST_ROUNDS; round++) {
+        for (int round = 0; round < MAX_ROUNDS; round++) {
             Matcher matcher = INNERMOST.matcher(resolved);
             if (!matcher.find()) {
                 return resolved;

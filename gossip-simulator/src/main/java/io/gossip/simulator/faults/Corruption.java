@@ -17,7 +17,7 @@ import java.util.random.RandomGenerator;
 @Syntax("corrupt <share> flip|truncate|garbage [links]: packets arrive with flipped bits, truncated or as random bytes")
 public record Corruption(double probability, Damage damage, Links links) implements Fault {
 
-    private static final int MOST_FLIPPED_BITS = 8;
+    private static final int MAX_FLIPPED_BITS = 8;
 
     /** How a packet is changed. */
     public enum Damage {
@@ -57,7 +57,7 @@ public record Corruption(double probability, Damage damage, Links links) impleme
         }
         switch (damage) {
             case FLIP -> {
-                for (int i = how.nextInt(MOST_FLIPPED_BITS); i >= 0; i--) {
+                for (int i = how.nextInt(MAX_FLIPPED_BITS); i >= 0; i--) {
                     bytes[how.nextInt(bytes.length)] ^= (byte) (1 << how.nextInt(8));
                 }
             }

@@ -13,7 +13,7 @@ public final class Notation {
     private static final Pattern PART = Pattern.compile("(\\d{1,12}(?:\\.\\d{1,9})?)(ns|us|ms|s|m|h)");
 
     /** Ten years: sums of such times in nanoseconds do not overflow. */
-    private static final BigDecimal LONGEST_NANOS =
+    private static final BigDecimal MAX_NANOS =
             BigDecimal.valueOf(Duration.ofDays(3650).toNanos());
 
     private static final String[] UNITS = {"h", "m", "s", "ms", "us", "ns"};
@@ -86,7 +86,7 @@ public final class Notation {
         if (end == 0 || end < text.length()) {
             throw new IllegalArgumentException("'" + text + "' is not a time such as 500ms, 30s or 1m30s");
         }
-        if (nanos.compareTo(LONGEST_NANOS) > 0) {
+        if (nanos.compareTo(MAX_NANOS) > 0) {
             throw new IllegalArgumentException("'" + text + "' is more than 87600h");
         }
         return Duration.ofNanos(nanos.longValue());

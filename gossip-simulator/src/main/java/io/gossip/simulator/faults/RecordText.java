@@ -83,8 +83,8 @@ final class RecordText {
             Latency.class, FaultParser::readLatency,
             Fault.class, FaultParser::read);
 
-    private static final double SMALLEST_SHARE = 0.01;
-    private static final Duration SMALLEST_COST = Duration.ofMillis(1);
+    private static final double MIN_SHARE = 0.01;
+    private static final Duration MIN_COST = Duration.ofMillis(1);
 
     private RecordText() {}
 
@@ -188,13 +188,13 @@ final class RecordText {
         }
         if (value instanceof Double share) {
             double half = Math.floor(share * 50) / 100;
-            return half < SMALLEST_SHARE || half >= share ? null : half;
+            return half < MIN_SHARE || half >= share ? null : half;
         }
         if (component.equals("count") && value instanceof Integer count) {
             return count > 1 ? count / 2 : null;
         }
         if (component.equals("cost") && value instanceof Duration cost) {
-            return cost.compareTo(SMALLEST_COST) > 0 ? cost.dividedBy(2) : null;
+            return cost.compareTo(MIN_COST) > 0 ? cost.dividedBy(2) : null;
         }
         return null;
     }

@@ -19,7 +19,7 @@ import java.util.random.RandomGenerator;
         + " run Serf")
 public record Send(What what, Targets targets, int count) implements Fault {
 
-    private static final int LONGEST_MILLIS = 10_000;
+    private static final int MAX_MILLIS = 10_000;
 
     /** What applications send. */
     public enum What {
@@ -46,7 +46,7 @@ public record Send(What what, Targets targets, int count) implements Fault {
             for (int i = 0; i < count; i++) {
                 switch (what) {
                     case EVENTS -> life.sendEvent(payload(random));
-                    case QUERIES -> life.query(Duration.ofMillis(1 + random.nextInt(LONGEST_MILLIS)));
+                    case QUERIES -> life.query(Duration.ofMillis(1 + random.nextInt(MAX_MILLIS)));
                 }
             }
         }

@@ -38,7 +38,7 @@ public final class Pod {
     private static final int PORT = 8080;
 
     /** Idle connections are expensive to simulate, so a pod that calls more instances than this keeps those to one service alone. */
-    private static final int MOST_WATCHED = 12;
+    private static final int MAX_WATCHED = 12;
 
     private static final String WATCHED = "service0";
 
@@ -105,7 +105,7 @@ public final class Pod {
         Serf serf = started.join();
         List<Instance> called = called();
         for (Instance instance : called) {
-            if (called.size() <= MOST_WATCHED || instance.service().equals(WATCHED)) {
+            if (called.size() <= MAX_WATCHED || instance.service().equals(WATCHED)) {
                 serf.processWatch().keep(instance.member());
             }
             if (replyOf(instance) != Reply.ANSWER) {

@@ -18,7 +18,7 @@ final class Summary {
     static final List<Kind> KINDS = List.of(Kind.CRASHED, Kind.LEFT, Kind.STARTED);
 
     /** The changes of a kind that have a row each; further ones are only part of the total. */
-    private static final int MOST_ROWS = 10;
+    private static final int MAX_ROWS = 10;
 
     private Summary() {}
 
@@ -96,7 +96,7 @@ final class Summary {
         List<List<String>> rows = new ArrayList<>();
         for (Kind kind : KINDS) {
             List<Change> changes = statistics.changes(kind);
-            changes.stream().limit(MOST_ROWS).map(Summary::row).forEach(rows::add);
+            changes.stream().limit(MAX_ROWS).map(Summary::row).forEach(rows::add);
             if (changes.size() > 1) {
                 rows.add(row(total(statistics, kind)));
             }

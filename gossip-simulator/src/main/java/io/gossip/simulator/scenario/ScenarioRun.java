@@ -15,7 +15,7 @@ final class ScenarioRun {
     /** The script starts after this time even if the cluster has not formed. */
     private static final Duration FORMING_LIMIT = Duration.ofMinutes(5);
 
-    private static final Duration SHORTEST_STEP = Duration.ofMillis(100);
+    private static final Duration MIN_STEP = Duration.ofMillis(100);
 
     /** Enough for a smooth curve. */
     private static final int STEPS = 400;
@@ -64,7 +64,7 @@ final class ScenarioRun {
             simulation.addHost().start(simulation.host(0));
         }
         while (!statistics.agreed() && simulation.elapsed().compareTo(FORMING_LIMIT) < 0) {
-            simulation.advance(SHORTEST_STEP);
+            simulation.advance(MIN_STEP);
             statistics.sample();
             progress.forming(simulation.elapsed(), statistics.agreement());
         }
@@ -72,7 +72,7 @@ final class ScenarioRun {
 
     private void pass(Progress progress) {
         long length = scenario.length().toNanos();
-        long step = Math.max(length / STEPS, SHORTEST_STEP.toNanos());
+        long step = Math.max(length / STEPS, MIN_STEP.toNanos());
         for (long passed = 0; passed < length; ) {
             long next = Math.min(step, length - passed);
             simulation.advance(Duration.ofNanos(next));

@@ -9,7 +9,7 @@ import java.util.function.ToDoubleFunction;
 /** One deployment after another, which should leave nothing behind. The seed stays, so that one node sees them all. */
 final class Day {
 
-    private static final double MOST_GROWTH = 1.5;
+    private static final double MAX_GROWTH = 1.5;
 
     /** What a node of a quiet cluster keeps and sends. */
     private record Footprint(int listed, double heapKb, double stateKb, double bytesPerSecond) {}
@@ -88,10 +88,10 @@ final class Day {
         double after = figure.applyAsDouble(last);
         row.add(column, "%,.0f to %,.0f", before, after);
         row.check(
-                after <= before * MOST_GROWTH,
+                after <= before * MAX_GROWTH,
                 "'%s' grew %.2f times, but the limit is %.1f",
                 column,
                 after / before,
-                MOST_GROWTH);
+                MAX_GROWTH);
     }
 }

@@ -27,7 +27,7 @@ final class Waves {
     private static final Duration WAVE = Duration.ofSeconds(10);
 
     /** How long to wait after that for callers that do not know yet. */
-    private static final Duration PATIENCE = Duration.ofSeconds(50);
+    private static final Duration TIMEOUT = Duration.ofSeconds(50);
 
     private Waves() {}
 
@@ -97,7 +97,7 @@ final class Waves {
 
     private static void finish(Simulation simulation, Duration begin, BooleanSupplier known) {
         simulation.advance(begin.plus(WAVE).minus(simulation.elapsed()));
-        simulation.advanceUntil(known, PATIENCE);
+        simulation.advanceUntil(known, TIMEOUT);
     }
 
     /** Until then, a caller may still take a leave for a failure. */

@@ -53,7 +53,7 @@ public final class WavesCommand implements Callable<Integer> {
     }
 
     /** A day needs eleven times as many addresses. */
-    private static final int MOST_NODES = 5_000;
+    private static final int MAX_NODES = 5_000;
 
     private static final int DEPLOYMENTS_OF_A_DAY = 50;
 
@@ -92,7 +92,7 @@ public final class WavesCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        nodes.forEach(size -> Settings.between("nodes", size, 5, MOST_NODES));
+        nodes.forEach(size -> Settings.between("nodes", size, 5, MAX_NODES));
         if (replaced != null) {
             Settings.between("replaced", replaced, 1, Collections.min(nodes) / 2);
         }

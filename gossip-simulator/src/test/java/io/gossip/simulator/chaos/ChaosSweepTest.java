@@ -22,9 +22,9 @@ import org.junit.jupiter.api.Test;
 class ChaosSweepTest {
 
     private static final Duration CHAOS = Duration.ofSeconds(60);
-    private static final int MOST_NODES = 64;
+    private static final int MAX_NODES = 64;
     private static final int FEW_NODES = 24;
-    private static final int MOST_PODS = 16;
+    private static final int MAX_PODS = 16;
 
     private static final long FIRST = Long.getLong("chaos.seed", 1);
     private static final int RUNS = Integer.getInteger("chaos.runs", 10);
@@ -129,7 +129,7 @@ class ChaosSweepTest {
     @Test
     @Tag("sweep")
     void randomFaultsViolateNoRule() {
-        int most = RUNS < ENOUGH_FOR_ALL ? FEW_NODES : MOST_NODES;
+        int most = RUNS < ENOUGH_FOR_ALL ? FEW_NODES : MAX_NODES;
         Coverage coverage = sweep(RUNS, seed -> ChaosRun.drawn(seed, most, CHAOS));
 
         if (RUNS >= ENOUGH_FOR_ALL) {
@@ -151,7 +151,7 @@ class ChaosSweepTest {
     @Test
     @Tag("sweep")
     void callersSeeTheTruthInClustersWithAPast() {
-        Coverage coverage = sweep(RUNS / 2, seed -> ChaosRun.drawnWithCatalogs(seed, MOST_PODS, CHAOS));
+        Coverage coverage = sweep(RUNS / 2, seed -> ChaosRun.drawnWithCatalogs(seed, MAX_PODS, CHAOS));
 
         if (RUNS >= ENOUGH_FOR_ALL) {
             assertThat(FAULTS_OF_PODS).allMatch(fault -> coverage.of("fault " + fault) > 0);

@@ -7,7 +7,7 @@ import java.time.Duration;
 /** Runs with catalogs that consist of one {@link Plot}. */
 final class PlottedRuns {
 
-    private static final int MOST_NODES = 100;
+    private static final int MAX_NODES = 100;
 
     private PlottedRuns() {}
 
@@ -20,7 +20,7 @@ final class PlottedRuns {
     static ChaosRun drawn(Plot plot, int nodes, long seed) {
         RandomParameters draw = new RandomParameters(new Chance(seed).stream(plot + " with " + nodes), nodes);
         Duration begin = draw.time(70_000, 100_000);
-        FaultScript script = new FaultScript(plot.faults(draw, MOST_NODES, begin));
+        FaultScript script = new FaultScript(plot.faults(draw, MAX_NODES, begin));
         return new ChaosRun(seed, nodes, script, ChaosSettings.ofPods(script, true));
     }
 }

@@ -13,7 +13,7 @@ import java.util.stream.IntStream;
 public final class ShortStories {
 
     private static final Set<Plot> PLOTS = EnumSet.complementOf(
-            EnumSet.of(Plot.MOST_LOST, Plot.JOBS, Plot.BATCHES, Plot.SCALE_LEAVING, Plot.SCALE_VANISHING, Plot.PAUSES));
+            EnumSet.of(Plot.MAX_LOST, Plot.JOBS, Plot.BATCHES, Plot.SCALE_LEAVING, Plot.SCALE_VANISHING, Plot.PAUSES));
 
     /** Some ways to spread news begin above 16 members. */
     private static final List<Integer> SIZES = List.of(3, 18);

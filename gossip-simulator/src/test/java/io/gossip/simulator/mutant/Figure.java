@@ -32,7 +32,7 @@ public enum Figure {
     OWNER("bytes that n1 has sent"),
     STREAMS("writes to streams in the whole cluster");
 
-    private static final Duration SHORTEST_STEP = Duration.ofMillis(1);
+    private static final Duration MIN_STEP = Duration.ofMillis(1);
 
     final String meaning;
 
@@ -59,7 +59,7 @@ public enum Figure {
     private static double secondsUntil(Simulation simulation, Duration limit, BooleanSupplier done) {
         Duration passed = Duration.ZERO;
         do {
-            Duration step = SHORTEST_STEP.plus(passed.dividedBy(50));
+            Duration step = MIN_STEP.plus(passed.dividedBy(50));
             if (passed.plus(step).compareTo(limit) > 0) {
                 return (double) limit.toSeconds();
             }

@@ -38,16 +38,16 @@ final class PropertyRules {
     private static final String PUSH_PULL_INTERVAL = "gossip.memberlist.push-pull-interval";
 
     /** Holds 512 bytes of tags beside the longest name and label, and fits into every link that carries IPv6. */
-    private static final int SMALLEST_PACKET = 1200;
+    private static final int MIN_PACKET = 1200;
 
     /** About a jumbo frame. */
-    private static final int LARGEST_PACKET = 9000;
+    private static final int MAX_PACKET = 9000;
 
     /**
      * A node with a certificate uses a new packet key after ten push/pull intervals, and members keep an old key for one
      * further hour. With much longer intervals than theirs, it would encrypt with a key that they have forgotten.
      */
-    private static final Duration LONGEST_PUSH_PULL_WITH_CERTIFICATES = Duration.ofMinutes(1);
+    private static final Duration MAX_PUSH_PULL_WITH_CERTIFICATES = Duration.ofMinutes(1);
 
     private PropertyRules() {}
 
@@ -114,18 +114,16 @@ final class PropertyRules {
         between(PUSH_PULL_INTERVAL, pushPull, Duration.ofSeconds(1), Duration.ofMinutes(10));
         if (pushPull != null
                 && properties.ssl().bundle() != null
-                && pushPull.compareTo(LONGEST_PUSH_PULL_WITH_CERTIFICATES) > 0) {
+                && pushPull.compareTo(MAX_PUSH_PULL_WITH_CERTIFICATES) > 0) {
             throw new ConfigurationException(
                     PUSH_PULL_INTERVAL,
                     text(pushPull),
-                    "1s to " + text(LONGEST_PUSH_PULL_WITH_CERTIFICATES) + " if gossip.ssl.bundle is set");
+                    "1s to " + text(MAX_PUSH_PULL_WITH_CERTIFICATES) + " if gossip.ssl.bundle is set");
         }
         DataSize size = timers.packetSize();
-        if (size != null && (size.toBytes() < SMALLEST_PACKET || size.toBytes() > LARGEST_PACKET)) {
+        if (size != null && (size.toBytes() < MIN_PACKET || size.toBytes() > MAX_PACKET)) {
             throw new ConfigurationException(
-                    "gossip.memberlist.packet-size",
-                    size.toBytes(),
-                    SMALLEST_PACKET + " to " + LARGEST_PACKET + " bytes");
+                    "gossip.memberlist.packet-size", size.toBytes(), MIN_PACKET + " to " + MAX_PACKET + " bytes");
         }
         if (timers.probeInterval() != null || timers.probeTimeout() != null) {
             checkProbes(timers, properties.profile());

@@ -54,7 +54,7 @@ final class UnknownProperties {
     private static final ConfigurationPropertyName KEY = KEYS.append("key");
     private static final Set<ConfigurationPropertyName> TURN_ON_ENCRYPTION =
             Set.of(KEY, KEYS.append("keyring-file"), CERTIFICATES.append("bundle"));
-    private static final int MOST_TYPING_ERRORS = 2;
+    private static final int MAX_TYPING_ERRORS = 2;
     private static final int LETTERS_PER_TYPING_ERROR = 3;
 
     private static final String METADATA = "META-INF/spring-configuration-metadata.json";
@@ -182,7 +182,7 @@ final class UnknownProperties {
         String right = letters(property);
         int ownLetters = right.length() - letters(ROOT).length();
         return distance(right, letters(name.chop(property.getNumberOfElements())))
-                <= Math.min(MOST_TYPING_ERRORS, ownLetters / LETTERS_PER_TYPING_ERROR);
+                <= Math.min(MAX_TYPING_ERRORS, ownLetters / LETTERS_PER_TYPING_ERROR);
     }
 
     /** Finds {@code GOSSIP_PROBE_INTERVAL} and {@code gossip.probeInterval}, whose words are not separated by dashes. */

@@ -16,11 +16,11 @@ import org.springframework.web.servlet.config.annotation.WebMvcConfigurer;
 @Import(FleetController.class)
 public class DemoConfiguration implements WebMvcConfigurer {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(10);
+    private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
     @Bean
     Fleet fleet(ApplicationArguments arguments, Timeline timeline) {
-        return new Fleet(JavaCommand.forInventory(List.of(arguments.getSourceArgs())), timeline, System.out, PATIENCE);
+        return new Fleet(JavaCommand.forInventory(List.of(arguments.getSourceArgs())), timeline, System.out, TIMEOUT);
     }
 
     @Bean

@@ -11,7 +11,7 @@ import java.util.concurrent.TimeUnit;
  */
 public final class DemoLauncher {
 
-    private static final int PATIENCE_SECONDS = 15;
+    private static final int TIMEOUT_SECONDS = 15;
 
     private DemoLauncher() {}
 
@@ -48,7 +48,7 @@ public final class DemoLauncher {
             // The demo has already ended.
         }
         try {
-            if (!demo.waitFor(PATIENCE_SECONDS, TimeUnit.SECONDS)) {
+            if (!demo.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
                 demo.destroyForcibly();
             }
         } catch (InterruptedException e) {

@@ -20,7 +20,7 @@ import org.springframework.context.event.EventListener;
 final class Fleet implements OwnProcesses, DisposableBean {
 
     /** Enough for a demonstration, and few enough for a laptop. */
-    static final int MOST = 6;
+    static final int MAX_INSTANCES = 6;
 
     private static final Logger log = LoggerFactory.getLogger(Fleet.class);
     private static final String SERVICE = "inventory";
@@ -49,7 +49,7 @@ final class Fleet implements OwnProcesses, DisposableBean {
 
     /** Starts an inventory. Returns empty if the maximum is reached or this process is shutting down. */
     synchronized Optional<OwnProcess> startOne() {
-        if (closed || processes.size() >= MOST) {
+        if (closed || processes.size() >= MAX_INSTANCES) {
             return Optional.empty();
         }
         ChildProcess child = ChildProcess.start(SERVICE, command, out, this::ended);

@@ -29,8 +29,8 @@ final class FleetController {
     @ResponseStatus(HttpStatus.CREATED)
     OwnProcess start() {
         return fleet.startOne()
-                .orElseThrow(
-                        () -> problem(HttpStatus.CONFLICT, Fleet.MOST + " inventories are enough for one machine"));
+                .orElseThrow(() ->
+                        problem(HttpStatus.CONFLICT, Fleet.MAX_INSTANCES + " inventories are enough for one machine"));
     }
 
     /** Stops an inventory gracefully, or kills it with {@code ?kill=true}. */

@@ -231,6 +231,6 @@ class AgentIT {
     }
 
     private static void eventually(ThrowingRunnable assertion) {
-        await().atMost(Programs.PATIENCE).untilAsserted(assertion);
+        await().atMost(Programs.TIMEOUT).untilAsserted(assertion);
     }
 }

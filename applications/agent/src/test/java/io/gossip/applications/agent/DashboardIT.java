@@ -71,7 +71,7 @@ class DashboardIT {
                 ConfigurableApplicationContext shop = start(
                         "shop",
                         billing.getBean(GossipNode.class).advertisedAddress().toString())) {
-            await().atMost(Programs.PATIENCE)
+            await().atMost(Programs.TIMEOUT)
                     .until(() ->
                             shop.getBean(DiscoveryClient.class).getServices().contains("billing")
                                     && billing.getBean(DiscoveryClient.class)
@@ -81,7 +81,7 @@ class DashboardIT {
             var toShop = timer.scheduleAtFixedRate(call(billing, "http://shop/well"), 0, 200, TimeUnit.MILLISECONDS);
             String prometheus = startPrometheus(programs, folder, shop);
 
-            await().atMost(Programs.PATIENCE).untilAsserted(() -> {
+            await().atMost(Programs.TIMEOUT).untilAsserted(() -> {
                 Map<String, Double> rates = query(prometheus, 0);
                 assertThat(rates).containsOnlyKeys("shop > billing", "billing > shop");
                 assertThat(rates.get("shop > billing")).isCloseTo(20, within(2.0));

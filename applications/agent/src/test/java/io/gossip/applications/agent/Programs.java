@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 /** The processes of one test, all in one folder. */
 final class Programs implements AutoCloseable {
 
-    static final Duration PATIENCE = Duration.ofSeconds(90);
+    static final Duration TIMEOUT = Duration.ofSeconds(90);
 
     record Program(Process process, Path outFile, Path errFile) {
 
@@ -31,13 +31,13 @@ final class Programs implements AutoCloseable {
         }
 
         int status() throws InterruptedException {
-            assertThat(process.waitFor(PATIENCE.toSeconds(), TimeUnit.SECONDS)).isTrue();
+            assertThat(process.waitFor(TIMEOUT.toSeconds(), TimeUnit.SECONDS)).isTrue();
             return process.exitValue();
         }
 
         /** Waits for a text in the log, and returns its first group. */
         String logged(String regex) {
-            return await().atMost(PATIENCE)
+            return await().atMost(TIMEOUT)
                     .until(
                             () -> {
                                 Matcher matcher = Pattern.compile(regex).matcher(out() + err());

@@ -29,7 +29,7 @@ import org.springframework.http.HttpMethod;
 class SickInstancesIT {
 
     /** A user waits no longer for an answer, and leaves the call open. */
-    private static final Duration PATIENCE = Duration.ofMillis(200);
+    private static final Duration TIMEOUT = Duration.ofMillis(200);
 
     @AutoClose
     private static final Cluster cluster = new Cluster();
@@ -151,7 +151,7 @@ class SickInstancesIT {
             caller.takeChosenPorts();
             CompletableFuture<String> outcome = CompletableFuture.supplyAsync(() -> sender.outcomeOf(newCall()), users);
             outcome.copy()
-                    .completeOnTimeout("", PATIENCE.toMillis(), TimeUnit.MILLISECONDS)
+                    .completeOnTimeout("", TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
                     .join();
             Set<Integer> ports = new HashSet<>();
             await().pollInSameThread().pollDelay(Duration.ZERO).until(() -> ports.addAll(caller.takeChosenPorts()));

@@ -23,7 +23,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 class ContainersIT {
 
     /** Long enough for a busy machine: the test checks the result, not the time. */
-    private static final Duration PATIENCE = Duration.ofMinutes(2);
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
     @BeforeAll
     static void docker() {
@@ -61,7 +61,7 @@ class ContainersIT {
             sample.disconnect(STOREFRONT);
             seeEachOther(sample, INVENTORY_1, INVENTORY_2);
             await().during(Duration.ofSeconds(15))
-                    .atMost(PATIENCE)
+                    .atMost(TIMEOUT)
                     .untilAsserted(() -> assertThat(sample.instancesSeenBy(STOREFRONT))
                             .as("the storefront is cut off and keeps the last list")
                             .hasSize(3));
@@ -73,7 +73,7 @@ class ContainersIT {
     private static void seeEachOther(SampleContainers sample, Node... nodes) {
         List<String> urls = Stream.of(nodes).map(sample::url).toList();
         for (Node node : nodes) {
-            await().atMost(PATIENCE)
+            await().atMost(TIMEOUT)
                     .untilAsserted(() -> assertThat(sample.instancesSeenBy(node))
                             .as("instances returned by %s", node)
                             .containsExactlyInAnyOrderElementsOf(urls));

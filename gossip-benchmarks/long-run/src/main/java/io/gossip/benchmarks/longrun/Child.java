@@ -17,7 +17,7 @@ record Child(String name, String address, Process process) {
 
     static final int PORT = 8080;
 
-    private static final Duration PATIENCE = Duration.ofMinutes(2);
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
     private static final HttpClient HTTP =
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
 
@@ -41,7 +41,7 @@ record Child(String name, String address, Process process) {
     }
 
     private void awaitReadiness(String path) throws InterruptedException, IOException {
-        long end = System.nanoTime() + PATIENCE.toNanos();
+        long end = System.nanoTime() + TIMEOUT.toNanos();
         while (true) {
             try {
                 get(PORT, path);
@@ -61,7 +61,7 @@ record Child(String name, String address, Process process) {
     }
 
     void awaitEnd() throws IOException, InterruptedException {
-        if (!process.waitFor(PATIENCE.toSeconds(), TimeUnit.SECONDS)) {
+        if (!process.waitFor(TIMEOUT.toSeconds(), TimeUnit.SECONDS)) {
             throw new IOException(name + " does not end; see its log");
         }
     }
@@ -97,7 +97,7 @@ record Child(String name, String address, Process process) {
 
     private HttpRequest.Builder request(int port, String path) {
         return HttpRequest.newBuilder(URI.create("http://" + address + ":" + port + path))
-                .timeout(PATIENCE);
+                .timeout(TIMEOUT);
     }
 
     private String send(HttpRequest.Builder request) throws IOException, InterruptedException {

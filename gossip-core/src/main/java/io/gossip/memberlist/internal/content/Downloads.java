@@ -40,7 +40,7 @@ public final class Downloads {
     public static final int MAX_PER_REQUEST = PushPull.MAX_WANTED_BYTES / Pages.FINGERPRINT_BYTES;
 
     /** How long content is searched for, unless the timeout of streams is longer. */
-    public static final Duration PATIENCE = Duration.ofSeconds(10);
+    public static final Duration TIMEOUT = Duration.ofSeconds(10);
 
     /** After this time the next node is asked, well before a suspicion ends. A late answer still counts. */
     private static final long RETRY_NANOS = Duration.ofSeconds(1).toNanos();
@@ -195,7 +195,7 @@ public final class Downloads {
 
     private void retry() {
         nextRetry = null;
-        long patience = Math.max(PATIENCE.toNanos(), config.streams().timeout().toNanos());
+        long patience = Math.max(TIMEOUT.toNanos(), config.streams().timeout().toNanos());
         long now = loop.nanoTime();
         missing.entrySet().stream()
                 .filter(search -> now - search.getValue().beganAt >= patience)

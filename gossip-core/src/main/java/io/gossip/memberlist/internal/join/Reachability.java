@@ -45,10 +45,10 @@ public final class Reachability implements PendingAcks.Listener, MemberTable.Lis
     private static final int PROOF = 8;
 
     /** The node stops asking after this many rounds without a proof. */
-    private static final int MOST_ROUNDS = 2 * PROOF;
+    private static final int MAX_ROUNDS = 2 * PROOF;
 
     /** The longest delay between two requests of a node that has withdrawn, in probe intervals. */
-    private static final int LONGEST_PAUSE = 32;
+    private static final int MAX_PAUSE = 32;
 
     private final EventLoop loop;
     private final MemberTable table;
@@ -183,12 +183,12 @@ public final class Reachability implements PendingAcks.Listener, MemberTable.Lis
 
     private void ask() {
         pendingAcks.remove(number);
-        if (!withdrawn && ++rounds > MOST_ROUNDS) {
+        if (!withdrawn && ++rounds > MAX_ROUNDS) {
             stop();
             return;
         }
         next = loop.schedule(pause * intervalNanos, this::ask);
-        pause = withdrawn ? Math.min(2 * pause, LONGEST_PAUSE) : 1;
+        pause = withdrawn ? Math.min(2 * pause, MAX_PAUSE) : 1;
         number = pendingAcks.newNumber();
         pendingAcks.register(number, this);
         asking = true;

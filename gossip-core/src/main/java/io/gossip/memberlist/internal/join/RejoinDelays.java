@@ -14,7 +14,7 @@ import java.util.random.RandomGenerator;
 final class RejoinDelays {
 
     /** A node has waited for long when the delay has reached the initial delay multiplied by this number. */
-    private static final int PATIENCE = 8;
+    private static final int LONG_WAIT_MULTIPLIER = 8;
 
     /** A node hurries for this many maximum delays: five minutes by default. */
     private static final int HASTE_LASTS = 10;
@@ -73,6 +73,6 @@ final class RejoinDelays {
     }
 
     boolean hasWaited() {
-        return waitNanos >= PATIENCE * settings.initialBackoff().toNanos();
+        return waitNanos >= LONG_WAIT_MULTIPLIER * settings.initialBackoff().toNanos();
     }
 }

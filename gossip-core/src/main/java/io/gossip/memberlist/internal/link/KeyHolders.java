@@ -16,7 +16,7 @@ import java.util.function.Supplier;
 public final class KeyHolders implements PacketKeys.Cluster {
 
     /** If there are no regular exchanges of state, streams are opened for other reasons. */
-    private static final long LEAST_EXCHANGE_NANOS = Duration.ofSeconds(10).toNanos();
+    private static final long MIN_EXCHANGE_NANOS = Duration.ofSeconds(10).toNanos();
 
     private static final Comparator<MemberEntry> BY_NAME = Comparator.comparing(entry -> entry.name);
 
@@ -59,7 +59,7 @@ public final class KeyHolders implements PacketKeys.Cluster {
 
     @Override
     public long exchangeNanos() {
-        return Math.max(LEAST_EXCHANGE_NANOS, PushPullInterval.nanos(config.streams(), table.size()));
+        return Math.max(MIN_EXCHANGE_NANOS, PushPullInterval.nanos(config.streams(), table.size()));
     }
 
     /**

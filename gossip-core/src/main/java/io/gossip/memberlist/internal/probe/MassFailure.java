@@ -37,7 +37,7 @@ final class MassFailure implements MemberTable.Listener, PendingAcks.Listener {
     /** With two, no member is missed because one node does not search. */
     private static final int ANSWERS = 2;
 
-    private static final int MOST_SUCCESSORS = 16;
+    private static final int MAX_SUCCESSORS = 16;
 
     /** The time between two searches, in probe intervals. */
     private static final int PAUSE_INTERVALS = 15;
@@ -110,7 +110,7 @@ final class MassFailure implements MemberTable.Listener, PendingAcks.Listener {
 
     private void pingNext() {
         endPing();
-        while (answers < ANSWERS && passed < Math.min(MOST_SUCCESSORS, ring.others())) {
+        while (answers < ANSWERS && passed < Math.min(MAX_SUCCESSORS, ring.others())) {
             MemberEntry successor = ring.successor(passed++);
             if (successor.state() == NodeState.ALIVE) {
                 ping(successor);

@@ -14,7 +14,7 @@ import org.slf4j.helpers.MessageFormatter;
 /** Remembers the last log messages about problems that operators have to solve, such as a wrong key or a blocked port. */
 public final class Warnings {
 
-    private static final int MOST = 20;
+    private static final int MAX_WARNINGS = 20;
 
     private final EventLoop loop;
 
@@ -38,7 +38,7 @@ public final class Warnings {
         List<Object> key = List.of(format, peer);
         known.remove(key);
         known.put(key, new Warning(loop.calendarTime(), text));
-        if (known.size() > MOST) {
+        if (known.size() > MAX_WARNINGS) {
             known.remove(known.keySet().iterator().next());
         }
         List<Warning> lastFirst = new ArrayList<>(known.values());

@@ -38,7 +38,7 @@ import org.jspecify.annotations.Nullable;
 public final class Gossiper {
 
     /** Maximum number of rounds in an interval. Four spread an update no faster. */
-    private static final int ROUNDS_AT_MOST = 3;
+    private static final int MAX_ROUNDS = 3;
 
     private final EventLoop loop;
     private final MemberTable table;
@@ -94,7 +94,7 @@ public final class Gossiper {
 
     /** Called when there is a new update. */
     public void newsQueued() {
-        schedule(eager ? lastRoundAt + intervalNanos / ROUNDS_AT_MOST : nextTick());
+        schedule(eager ? lastRoundAt + intervalNanos / MAX_ROUNDS : nextTick());
     }
 
     private long nextTick() {

@@ -15,7 +15,7 @@ public final class LocalHealth {
     private static final double PROBES = 50;
 
     /** After this many answered pings, refusals are believed again, however many were wrong before. */
-    private static final int LONGEST_DISTRUST = 16;
+    private static final int MAX_DISTRUST = 16;
 
     private final int maxScore;
     private final MemberlistMetrics metrics;
@@ -50,7 +50,7 @@ public final class LocalHealth {
 
     /** Called when a member has answered a probe although its host refused the connection. Outweighs that answer. */
     public void refusalWasWrong() {
-        distrust = Math.min(LONGEST_DISTRUST, distrust + 2);
+        distrust = Math.min(MAX_DISTRUST, distrust + 2);
     }
 
     /** Whether live members have refused this node lately, so that the next refusal probably comes from a firewall too. */

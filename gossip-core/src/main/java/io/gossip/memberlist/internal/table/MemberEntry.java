@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 /** One row of the {@link MemberTable}: the latest knowledge about a node. Only changed by {@code Membership}. */
 public final class MemberEntry {
 
-    private static final int MOST_REPORTERS = 8;
+    private static final int MAX_REPORTERS = 8;
 
     public final String name;
 
@@ -165,7 +165,7 @@ public final class MemberEntry {
 
     /** Adds a node that reported this one, unless it is known already or there are enough. */
     public void reportedBy(String reporter) {
-        if (reportedBy.size() < MOST_REPORTERS && !reporter.isEmpty() && !reportedBy.contains(reporter)) {
+        if (reportedBy.size() < MAX_REPORTERS && !reporter.isEmpty() && !reportedBy.contains(reporter)) {
             reportedBy = Stream.concat(reportedBy.stream(), Stream.of(reporter)).toList();
         }
     }

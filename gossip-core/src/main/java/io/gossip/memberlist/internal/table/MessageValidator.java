@@ -25,7 +25,7 @@ public final class MessageValidator {
     public static final long RESERVE_FROM = Message.MAX_UINT32 - (1L << 28);
 
     /** The largest step in the reserved range; this many announcements of one node may have been missed. */
-    static final long LARGEST_STEP = 1024;
+    static final long MAX_STEP = 1024;
 
     private final AdmissionConfig config;
     private final MemberTable table;
@@ -53,7 +53,7 @@ public final class MessageValidator {
 
     /** Whether a node can have reached this incarnation since the last known one; 0 for an unknown node. */
     static boolean isCredible(long claimed, long known) {
-        return claimed <= RESERVE_FROM || claimed - known <= LARGEST_STEP;
+        return claimed <= RESERVE_FROM || claimed - known <= MAX_STEP;
     }
 
     /** Whether a known node can have reached this incarnation. */

@@ -48,7 +48,7 @@ import org.jspecify.annotations.Nullable;
 final class Watch implements WatchStream.Listener {
 
     /** The short wait, in addition to two round trips. */
-    private static final long PATIENCE_NANOS = Duration.ofMillis(25).toNanos();
+    private static final long TIMEOUT_NANOS = Duration.ofMillis(25).toNanos();
 
     /** This many connections may follow each other at once; after that, one for each {@link #PAUSE_NANOS}. */
     private static final int BURST = 5;
@@ -56,7 +56,7 @@ final class Watch implements WatchStream.Listener {
     /** Also the pause after a failed attempt, which doubles with each further one, and the longest between pings. */
     private static final long PAUSE_NANOS = Duration.ofSeconds(1).toNanos();
 
-    private static final long LONGEST_PAUSE_NANOS = Duration.ofMinutes(1).toNanos();
+    private static final long MAX_PAUSE_NANOS = Duration.ofMinutes(1).toNanos();
 
     /**
      * A member that is gone is probed after the probe timeout divided by this number. Not at once, because such a probe
@@ -206,7 +206,7 @@ final class Watch implements WatchStream.Listener {
     private void connectLater() {
         stream = null;
         connectAfter(pauseNanos);
-        pauseNanos = Math.min(2 * pauseNanos, LONGEST_PAUSE_NANOS);
+        pauseNanos = Math.min(2 * pauseNanos, MAX_PAUSE_NANOS);
     }
 
     /** Adds a random delay, because the other callers may be doing the same. */
@@ -314,7 +314,7 @@ final class Watch implements WatchStream.Listener {
         }
 
         private long patienceNanos() {
-            return PATIENCE_NANOS + 2 * roundTripNanos;
+            return TIMEOUT_NANOS + 2 * roundTripNanos;
         }
 
         /** Lets the loop read its sockets first: this node may have been paused too briefly for the loop to notice. */

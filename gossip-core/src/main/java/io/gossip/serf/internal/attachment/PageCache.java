@@ -23,7 +23,7 @@ final class PageCache {
     static final int SPARE_BYTES = 1 << 19;
 
     /** For this time, members may still be fetching a version that has been replaced. */
-    static final Duration RECENT = VersionSearches.PATIENCE;
+    static final Duration RECENT = VersionSearches.TIMEOUT;
 
     /** Recent pages that no member refers to are kept up to about this size, which exceeds the largest list of instances. */
     static final int RECENT_BYTES = 8 << 20;

@@ -38,7 +38,7 @@ final class VersionSearches {
     static final Duration RETRY = Duration.ofMillis(250);
 
     /** How long a request waits for its version. */
-    static final Duration PATIENCE = Duration.ofSeconds(10);
+    static final Duration TIMEOUT = Duration.ofSeconds(10);
 
     /** The most requests of other members that wait. */
     static final int MAX_WAITING = 1_024;
@@ -67,7 +67,7 @@ final class VersionSearches {
 
     private final class Search {
         private final Version.Id id;
-        private final Timer end = loop.schedule(PATIENCE.toNanos(), () -> end(this));
+        private final Timer end = loop.schedule(TIMEOUT.toNanos(), () -> end(this));
 
         /** The members that have asked for it, and their bases. */
         private final Map<String, Bytes> waiting = new LinkedHashMap<>();

@@ -29,7 +29,7 @@ import org.slf4j.LoggerFactory;
  * Sends members the user events of this node that they have missed, over one stream after another. A member that confirms none for a minute
  * does not get them, and their futures fail.
  *
- * <p>The author waits for a member that is {@link #MOST_MISSED} events behind only while that member keeps confirming,
+ * <p>The author waits for a member that is {@link #MAX_MISSED} events behind only while that member keeps confirming,
  * so that one hanging listener does not stop the cluster.
  */
 final class CatchUp {
@@ -37,19 +37,19 @@ final class CatchUp {
     private static final Logger log = LoggerFactory.getLogger(CatchUp.class);
 
     /** How many events one stream carries. Repeated ones carry fewer and fewer, so that slow listeners can confirm them in time. */
-    private static final int MOST_IN_STREAM = 256;
+    private static final int MAX_IN_STREAM = 256;
 
     /** How many members may have a stream to confirm, which limits the connections when a part of a large cluster falls silent. */
-    private static final int MOST_AT_ONCE = 256;
+    private static final int MAX_AT_ONCE = 256;
 
     /** How many events are kept for a member. */
-    static final int MOST_MISSED = 4096;
+    static final int MAX_MISSED = 4096;
 
     /** How long a member may take to confirm what it got over a stream. */
     private static final int INTERVALS_FOR_STREAM = 10;
 
     /** After so many streams without an answer, a minute on a local network, its confirmations probably do not arrive. */
-    private static final int MOST_STREAMS = 30;
+    private static final int MAX_STREAMS = 30;
 
     /** For how many streams the author waits for a member that has confirmed an earlier one. */
     private static final int STREAMS_FOR_SLOW = 10;
@@ -136,7 +136,7 @@ final class CatchUp {
     /** Whether all slow members can take a further event. */
     boolean hasRoom() {
         for (Missed missed : behind.values()) {
-            if (missed.messages >= MOST_MISSED && missed.follows()) {
+            if (missed.messages >= MAX_MISSED && missed.follows()) {
                 return false;
             }
         }
@@ -151,17 +151,17 @@ final class CatchUp {
     /** A member has missed events. They are sent by {@link #send}. */
     void add(String member, Delivery events) {
         Missed missed = behind.computeIfAbsent(member, late -> new Missed());
-        if (missed.messages >= MOST_MISSED && !missed.follows()) {
+        if (missed.messages >= MAX_MISSED && !missed.follows()) {
             events.failedFor(
                     member,
-                    "has confirmed none of the last " + MOST_MISSED + " user events, so it does not get this one");
+                    "has confirmed none of the last " + MAX_MISSED + " user events, so it does not get this one");
             limiter.warn(
                     log,
                     "missed",
                     member,
                     "Dropped a user event for {}: it has confirmed none of the last {}",
                     member,
-                    MOST_MISSED);
+                    MAX_MISSED);
             return;
         }
         missed.all.add(events);
@@ -203,7 +203,7 @@ final class CatchUp {
         long now = loop.nanoTime();
         List<Map.Entry<String, Missed>> due = new ArrayList<>(behind.entrySet());
         due.removeIf(member -> isBusy(member.getValue(), now));
-        int room = MOST_AT_ONCE - (behind.size() - due.size());
+        int room = MAX_AT_ONCE - (behind.size() - due.size());
         due.stream()
                 .sorted(Comparator.comparingInt(member -> member.getValue().streams))
                 .limit(Math.max(0, room))
@@ -223,7 +223,7 @@ final class CatchUp {
         if (missed == null || isBusy(missed, now)) {
             return;
         }
-        if (missed.streams == MOST_STREAMS) {
+        if (missed.streams == MAX_STREAMS) {
             giveUp(member, missed, now);
         }
         MemberRow row = members.get(member);
@@ -234,7 +234,7 @@ final class CatchUp {
             behind.remove(member);
             return;
         }
-        int most = Math.max(1, MOST_IN_STREAM >> Math.max(0, missed.streams - 1));
+        int most = Math.max(1, MAX_IN_STREAM >> Math.max(0, missed.streams - 1));
         List<Bytes> messages = new ArrayList<>();
         missed.streamed = 0;
         for (Delivery events : missed.all) {
@@ -267,10 +267,10 @@ final class CatchUp {
                 "{} has not confirmed user events that were sent {} times: its listeners hang, or its packets get"
                         + " lost",
                 member,
-                MOST_STREAMS);
+                MAX_STREAMS);
         int old = 0;
         for (Delivery events : missed.all) {
-            if (now - events.sentNanos < MOST_STREAMS * streamLimitNanos) {
+            if (now - events.sentNanos < MAX_STREAMS * streamLimitNanos) {
                 break;
             }
             events.failedFor(member, "has not confirmed the user event: its listeners hang, or its packets get lost");

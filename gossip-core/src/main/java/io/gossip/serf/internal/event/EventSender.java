@@ -41,7 +41,7 @@ public final class EventSender {
     private static final int INTERVALS_FOR_NEWCOMERS = 10;
 
     /** How many messages may be on their way over streams because they are too long for a batch in a packet. */
-    private static final int MOST_LONG = 256;
+    private static final int MAX_LONG_MESSAGES = 256;
 
     private final String selfName;
     private final EventLoop loop;
@@ -105,7 +105,7 @@ public final class EventSender {
         if (!inFlight.isEmpty() && time - inFlight.values().iterator().next().time >= longestLead) {
             return false;
         }
-        return hasRoomForReceipts() && longOnes < MOST_LONG && catchUp.hasRoom();
+        return hasRoomForReceipts() && longOnes < MAX_LONG_MESSAGES && catchUp.hasRoom();
     }
 
     /**

@@ -32,10 +32,10 @@ import org.jspecify.annotations.Nullable;
 public final class IncomingBatches {
 
     /** How many bytes of events may wait, apart from the batch that is next. */
-    private static final int MOST_BYTES = 4 << 20;
+    private static final int MAX_BYTES = 4 << 20;
 
     /** How many batches may wait. */
-    private static final int MOST_AUTHORS = 256;
+    private static final int MAX_AUTHORS = 256;
 
     private record Event(UserEventMessage message, Bytes encoded) {}
 
@@ -85,7 +85,7 @@ public final class IncomingBatches {
         }
         Waiting arrived = decode(batch);
         remove(batch.from());
-        if (waiting.isEmpty() || (waiting.size() < MOST_AUTHORS && waitingBytes + arrived.bytes <= MOST_BYTES)) {
+        if (waiting.isEmpty() || (waiting.size() < MAX_AUTHORS && waitingBytes + arrived.bytes <= MAX_BYTES)) {
             waiting.put(batch.from(), arrived);
             waitingBytes += arrived.bytes;
         }

@@ -27,7 +27,7 @@ public final class OutgoingEvents {
     private static final int GOSSIPED_AT_ONCE = 32;
 
     /** How many events of all nodes may wait for gossip, before this node sends only one at a time. */
-    private static final int MOST_GOSSIPED = 256;
+    private static final int MAX_GOSSIPED = 256;
 
     private static final String DROPPED = "the user event was dropped before it had been gossiped often enough, because"
             + " too many messages are waiting (Serf.queues). Some members may not have it: send it again when there are fewer";
@@ -148,7 +148,7 @@ public final class OutgoingEvents {
     }
 
     private boolean isGossipBusy() {
-        return gossiped >= GOSSIPED_AT_ONCE || (gossiped > 0 && gossip.depth(Broadcasts.Kind.EVENT) >= MOST_GOSSIPED);
+        return gossiped >= GOSSIPED_AT_ONCE || (gossiped > 0 && gossip.depth(Broadcasts.Kind.EVENT) >= MAX_GOSSIPED);
     }
 
     private void gossip(Bytes message, Consumer<@Nullable String> sent) {

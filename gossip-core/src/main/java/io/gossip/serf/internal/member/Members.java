@@ -41,7 +41,7 @@ public final class Members {
 
     private record Selection(Predicate<MemberRow> rule, Set<MemberRow> rows) {}
 
-    private static final int MOST_REMEMBERED = 300;
+    private static final int MAX_REMEMBERED = 300;
 
     private final String selfName;
     private final TreeMap<String, MemberRow> rows = new TreeMap<>();
@@ -147,7 +147,7 @@ public final class Members {
     void remember(MemberRow row) {
         publishedHistory = null;
         history.addFirst(row.snapshot());
-        if (history.size() > MOST_REMEMBERED) {
+        if (history.size() > MAX_REMEMBERED) {
             history.removeLast();
         }
     }

@@ -19,7 +19,7 @@ public final class LamportClock {
      * could follow. Clocks only advance with messages, and 2^44 are 10,000 a second for 55 years. So no two clusters that join are further
      * apart, nor is a node that returns after any time.
      */
-    static final long LARGEST_STEP = 1L << 44;
+    static final long MAX_STEP = 1L << 44;
 
     private long time = 1;
 
@@ -38,7 +38,7 @@ public final class LamportClock {
 
     /** Refuses a time that no other node can have reached. */
     public void check(long seen) throws WireException {
-        if (Long.compareUnsigned(seen, time) > 0 && Long.compareUnsigned(seen - time, LARGEST_STEP) > 0) {
+        if (Long.compareUnsigned(seen, time) > 0 && Long.compareUnsigned(seen - time, MAX_STEP) > 0) {
             throw new WireException(
                     Reason.REFUSED,
                     "Lamport time " + Long.toUnsignedString(seen) + " is implausible, this node's clock is at "

@@ -36,7 +36,7 @@ public record QueryFilter(List<Set<String>> nodes, List<TagMatches> tags) {
     private static final FieldNames TAG_FIELDS = FieldNames.inDeclarationOrder("Tag", "Expr");
 
     /** Expressions are compiled on the event loop. One with nested repetitions could take seconds and gigabytes. */
-    private static final int MOST_REPETITIONS = 1_000;
+    private static final int MAX_REPETITIONS = 1_000;
 
     private static final java.util.regex.Pattern REPETITION =
             java.util.regex.Pattern.compile("\\{(\\d+)(?:,(\\d*))?\\}");
@@ -127,9 +127,9 @@ public record QueryFilter(List<Set<String>> nodes, List<TagMatches> tags) {
                 single += count;
             }
         }
-        if (Math.max(1, single) * nested > MOST_REPETITIONS) {
+        if (Math.max(1, single) * nested > MAX_REPETITIONS) {
             throw new WireException(
-                    Reason.TOO_LARGE, "a regular expression with more than " + MOST_REPETITIONS + " repetitions");
+                    Reason.TOO_LARGE, "a regular expression with more than " + MAX_REPETITIONS + " repetitions");
         }
         try {
             return Pattern.compile(expression);

@@ -76,7 +76,7 @@ public final class KeyQueries {
             FieldNames.inDeclarationOrder("Result", "Message", "Keys", "PrimaryKey");
 
     /** More do not fit into a packet. */
-    private static final int MOST_LISTED = 16;
+    private static final int MAX_LISTED = 16;
 
     private final @Nullable LocalKeys keys;
     private final BooleanSupplier isProtected;
@@ -150,9 +150,8 @@ public final class KeyQueries {
 
     private static Answer list(LocalKeys keys) {
         List<Bytes> all = keys.list();
-        List<String> listed = all.stream().limit(MOST_LISTED).map(KeyText::of).toList();
-        String message =
-                all.size() > MOST_LISTED ? "only " + MOST_LISTED + " of " + all.size() + " keys are listed" : "";
+        List<String> listed = all.stream().limit(MAX_LISTED).map(KeyText::of).toList();
+        String message = all.size() > MAX_LISTED ? "only " + MAX_LISTED + " of " + all.size() + " keys are listed" : "";
         return new Answer(true, message, listed);
     }
 

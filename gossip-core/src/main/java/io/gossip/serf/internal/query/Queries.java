@@ -36,7 +36,7 @@ public final class Queries {
     private static final Logger log = LoggerFactory.getLogger(Queries.class);
 
     /** How many queries may wait for their moment. Further ones are handled at once. */
-    static final int MOST_PUT_OFF = 256;
+    static final int MAX_PUT_OFF = 256;
 
     private final EventLoop loop;
     private final RandomGenerator random;
@@ -120,7 +120,7 @@ public final class Queries {
             return false;
         }
         if (isForThisNode(query) && Address.isValidIp(query.ip())) {
-            if (query.spreadNanos() > 0 && putOff.size() < MOST_PUT_OFF) {
+            if (query.spreadNanos() > 0 && putOff.size() < MAX_PUT_OFF) {
                 putOff(query, random.nextLong(query.spreadNanos()));
             } else {
                 handle(query);

@@ -42,7 +42,7 @@ public final class ViewComparison {
     static final String QUERY = Queries.INTERNAL + "view";
 
     /** In larger clusters, only so many members are asked, chosen at random. */
-    static final int MOST_ASKED = 300;
+    static final int MAX_ASKED = 300;
 
     private static final Duration TIMEOUT = Duration.ofSeconds(1);
 
@@ -128,7 +128,7 @@ public final class ViewComparison {
      */
     public void compare(Consumer<List<MemberView>> done) {
         String news = members.history().stream().map(Member::name).findFirst().orElse("");
-        List<MemberRow> asked = some(MOST_ASKED);
+        List<MemberRow> asked = some(MAX_ASKED);
         Map<String, Answer> answers = new HashMap<>();
         ask(asked, news, answers::put, () -> done.accept(evaluate(asked, view(news), answers)));
     }

@@ -93,7 +93,7 @@ class CertificateChainsTest {
             proofs.keepGenuine(List.of(message), results::add);
         }
         assertThat(results).hasSize(5);
-        rig.time.advance(Downloads.PATIENCE);
+        rig.time.advance(Downloads.TIMEOUT);
         assertThat(results).hasSize(Proofs.MAX_WAITING + 5).allMatch(List::isEmpty);
         assertThat(rig.metrics.rejected).hasSize(Proofs.MAX_WAITING + 5);
     }

@@ -99,7 +99,7 @@ class ProofsTest {
         net.blockStreams(cutOff.transport.localAddress(), seed.transport.localAddress());
         net.blockPacketsOneWay(third.transport.localAddress(), cutOff.transport.localAddress());
         last.run(() -> last.node.join(List.of(seed.host), result -> {}));
-        time.advance(Downloads.PATIENCE);
+        time.advance(Downloads.TIMEOUT);
         assertThat(cutOff.node.node(last.name)).isNotNull();
         assertThat(cutOff.sent).filteredOn(ProofsTest::isRequestForChains).hasSizeGreaterThan(1);
     }
@@ -112,7 +112,7 @@ class ProofsTest {
         net.blockStreams(cutOff.transport.localAddress(), last.transport.localAddress());
         net.blockStreams(cutOff.transport.localAddress(), seed.transport.localAddress());
         last.run(() -> last.node.join(List.of(seed.host), result -> {}));
-        time.advance(Downloads.PATIENCE.plus(A_MOMENT));
+        time.advance(Downloads.TIMEOUT.plus(A_MOMENT));
         assertThat(cutOff.node.node(last.name)).isNull();
         assertThat(log.messages()).anyMatch(line -> line.contains("no node has sent its certificate"));
         net.heal();

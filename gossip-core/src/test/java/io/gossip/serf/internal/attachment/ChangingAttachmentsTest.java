@@ -429,7 +429,7 @@ class ChangingAttachmentsTest {
             askForUnknownVersions(0, VersionSearches.MAX_WAITING + 7);
             assertThat(readers.get(0).rejectedInputs()).isEqualTo(7);
 
-            cluster.time.advance(VersionSearches.PATIENCE);
+            cluster.time.advance(VersionSearches.TIMEOUT);
             askForUnknownVersions(5_000, VersionSearches.MAX_WAITING);
             assertThat(readers.get(0).rejectedInputs()).isEqualTo(7);
         }

@@ -167,7 +167,7 @@ class QueriesTest {
 
     @Test
     void aFloodOfQueriesIsNotKept() {
-        for (int id = 0; id < Queries.MOST_PUT_OFF + 10; id++) {
+        for (int id = 0; id < Queries.MAX_PUT_OFF + 10; id++) {
             queries.receive(spread(id, 200));
         }
         assertThat(asked).hasSize(10);

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 
 class ViewComparisonTest {
 
-    private static final Duration MOST = Duration.ofSeconds(2);
+    private static final Duration TIMEOUT = Duration.ofSeconds(2);
 
     private final List<Long> news = new ArrayList<>();
     private final VirtualCluster cluster = new VirtualCluster(1);
@@ -31,13 +31,13 @@ class ViewComparisonTest {
         Serf b = cluster.startWithSeed("b", 2, 1);
         Serf c = cluster.startWithSeed("c", 3, 1);
         cluster.await(
-                MOST,
+                TIMEOUT,
                 () -> List.of(a, b, c).stream().allMatch(serf -> serf.members().size() == 3));
     }
 
     private List<MemberView> views() {
         CompletableFuture<List<MemberView>> views = a.views();
-        cluster.await(MOST, views::isDone);
+        cluster.await(TIMEOUT, views::isDone);
         return views.join();
     }
 
@@ -52,11 +52,11 @@ class ViewComparisonTest {
     void aMemberThatHasNotHeardOfAnotherOneDisagrees() {
         startThree();
         cluster.start("d", "10.0.0.4", List.of(), settings -> settings).join(List.of("10.0.0.1"));
-        cluster.await(MOST, () -> a.members().size() == 4);
+        cluster.await(TIMEOUT, () -> a.members().size() == 4);
 
         assertThat(views()).filteredOn(view -> !view.agrees()).hasSize(2).allMatch(view -> view.members() == 3);
 
-        cluster.time.advance(MOST);
+        cluster.time.advance(TIMEOUT);
         assertThat(views()).hasSize(4).allMatch(MemberView::agrees);
     }
 
@@ -69,7 +69,7 @@ class ViewComparisonTest {
 
         List<Duration> delays =
                 views().stream().map(view -> view.lastChange().orElseThrow()).toList();
-        assertThat(delays).hasSize(2).contains(Duration.ZERO).allMatch(delay -> delay.compareTo(MOST) < 0);
+        assertThat(delays).hasSize(2).contains(Duration.ZERO).allMatch(delay -> delay.compareTo(TIMEOUT) < 0);
     }
 
     @Test
@@ -93,7 +93,7 @@ class ViewComparisonTest {
         cluster.time.advance(Duration.ofSeconds(10));
         assertThat(first).isCompleted();
         assertThat(second).isCompleted();
-        assertThat(news).hasSize(2).allMatch(nanos -> nanos < MOST.toNanos());
+        assertThat(news).hasSize(2).allMatch(nanos -> nanos < TIMEOUT.toNanos());
     }
 
     @Test

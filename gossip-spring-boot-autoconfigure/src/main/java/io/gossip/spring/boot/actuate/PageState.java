@@ -47,10 +47,10 @@ final class PageState {
     /** How long a script waits for the members' answers. */
     private static final Duration MAX_WAIT = Duration.ofSeconds(10);
 
-    private static final int MOST_ROUND_TRIPS = 50;
+    private static final int MAX_ROUND_TRIPS = 50;
 
     /** A member that joined after a change learned of it much later, which says nothing about the network. */
-    private static final Duration LONGEST_NEWS = Duration.ofMinutes(1);
+    private static final Duration MAX_NEWS = Duration.ofMinutes(1);
 
     private final GossipNode node;
     private final Serf serf;
@@ -178,7 +178,7 @@ final class PageState {
         return views.stream()
                 .flatMap(view -> view.lastChange().stream())
                 .max(Comparator.naturalOrder())
-                .filter(longest -> longest.compareTo(LONGEST_NEWS) < 0)
+                .filter(longest -> longest.compareTo(MAX_NEWS) < 0)
                 .map(longest -> new NewsDescriptor(changed.name(), longest.toMillis()))
                 .orElse(null);
     }
@@ -189,7 +189,7 @@ final class PageState {
             if (member.status() == MemberStatus.ALIVE) {
                 serf.coordinate(member.name()).ifPresent(coordinate -> known.put(member.name(), coordinate));
             }
-            if (known.size() > MOST_ROUND_TRIPS) {
+            if (known.size() > MAX_ROUND_TRIPS) {
                 return null;
             }
         }

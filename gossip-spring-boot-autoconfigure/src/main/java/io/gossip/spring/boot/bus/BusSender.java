@@ -27,7 +27,7 @@ final class BusSender {
     private static final int HEADER_BYTES = 100;
 
     /** Serf's limit for a user event, however large the packets are. */
-    private static final int MOST_EVENT_BYTES = 9216;
+    private static final int MAX_EVENT_BYTES = 9216;
 
     private final Serf serf;
     private final String name;
@@ -71,7 +71,7 @@ final class BusSender {
     private boolean mayBeTooLarge(byte[] event) {
         MemberlistConfig config = serf.config().memberlist();
         int names = (config.framing().label() + name).getBytes(StandardCharsets.UTF_8).length;
-        return HEADER_BYTES + names + event.length > Math.min(config.gossip().packetSize(), MOST_EVENT_BYTES);
+        return HEADER_BYTES + names + event.length > Math.min(config.gossip().packetSize(), MAX_EVENT_BYTES);
     }
 
     private static void await(CompletableFuture<Void> sent) {

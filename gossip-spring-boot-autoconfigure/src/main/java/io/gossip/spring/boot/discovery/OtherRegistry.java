@@ -24,7 +24,7 @@ import org.springframework.core.Ordered;
  * not, because the next test may give a mock another answer.
  *
  * <p>The registry's client needs a read timeout, because most blocking HTTP clients ignore the interrupt that ends a
- * query. Each query that still hangs keeps one of at most {@link #MOST_THREADS} threads.
+ * query. Each query that still hangs keeps one of at most {@link #MAX_THREADS} threads.
  */
 final class OtherRegistry {
 
@@ -33,7 +33,7 @@ final class OtherRegistry {
     private static final int THREADS = 2;
 
     /** Including the threads of queries that hang. */
-    private static final int MOST_THREADS = 32;
+    private static final int MAX_THREADS = 32;
 
     /**
      * An instance that the registry lists.
@@ -94,7 +94,7 @@ final class OtherRegistry {
 
     static Executor threads() {
         ThreadPoolExecutor threads =
-                DaemonThreadFactory.executor("gossip-other-registry", MOST_THREADS, Integer.MAX_VALUE);
+                DaemonThreadFactory.executor("gossip-other-registry", MAX_THREADS, Integer.MAX_VALUE);
         threads.setCorePoolSize(THREADS);
         return threads;
     }
@@ -103,7 +103,7 @@ final class OtherRegistry {
     private synchronized void hangingChanged(int change) {
         hanging += change;
         if (executor instanceof ThreadPoolExecutor threads) {
-            threads.setCorePoolSize(Math.min(THREADS + Math.max(0, hanging), MOST_THREADS));
+            threads.setCorePoolSize(Math.min(THREADS + Math.max(0, hanging), MAX_THREADS));
         }
         if (change > 0 && !failing) {
             failing = true;

@@ -41,14 +41,14 @@ public final class GossipEventPublisher implements Consumer<SerfEvent>, SmartLif
     private static final Logger log = LoggerFactory.getLogger(GossipEventPublisher.class);
 
     /** Beyond this number of waiting events, those of the same member are merged. */
-    private static final int MOST_WAITING = 1024;
+    private static final int MAX_WAITING = 1024;
 
     private final ApplicationEventPublisher publisher;
     private final CountDownLatch listenersExist = new CountDownLatch(1);
     private final ThreadPoolExecutor thread = DaemonThreadFactory.executor("gossip-events", 1, Integer.MAX_VALUE);
 
     private final Backlog<MemberEvent, MemberEvent.Type> events =
-            new Backlog<>(System::nanoTime, MOST_WAITING, new MemberEventSums(), this::publishIfRunning);
+            new Backlog<>(System::nanoTime, MAX_WAITING, new MemberEventSums(), this::publishIfRunning);
     private final UserCode listeners = new UserCode(System::nanoTime);
     private final LogLimiter limiter = new LogLimiter(System::nanoTime);
     private final AtomicInteger waiting = new AtomicInteger();
@@ -108,7 +108,7 @@ public final class GossipEventPublisher implements Consumer<SerfEvent>, SmartLif
 
     /** Queues an event that cannot be merged with others. It is dropped if too many of this kind wait for slow listeners. */
     void publishLater(Object event) {
-        if (waiting.incrementAndGet() > MOST_WAITING) {
+        if (waiting.incrementAndGet() > MAX_WAITING) {
             waiting.decrementAndGet();
             limiter.log(
                     "dropped",
@@ -116,7 +116,7 @@ public final class GossipEventPublisher implements Consumer<SerfEvent>, SmartLif
                     more -> log.warn(
                             "Dropped an event: {} are waiting, because the application's listeners are too slow ({} more"
                                     + " like it)",
-                            MOST_WAITING,
+                            MAX_WAITING,
                             more));
             return;
         }

@@ -37,22 +37,21 @@ public final class GossipSubscriptions implements SmartLifecycle {
     private static final Logger log = LoggerFactory.getLogger(GossipSubscriptions.class);
 
     /** How many queries may wait for slow handlers. */
-    private static final int MOST_QUERIES = 1024;
+    private static final int MAX_QUERIES = 1024;
 
     /** How many observations of sent queries may wait for slow observation handlers; further ones are not recorded. */
-    private static final int MOST_OBSERVATIONS = 4096;
+    private static final int MAX_OBSERVATIONS = 4096;
 
     private final Serf serf;
     private final GossipEventPublisher publisher;
     private final List<GossipQueryHandler> handlers;
     private final Supplier<@Nullable Executor> executors;
     private final ObservationRegistry observations;
-    private final Semaphore room = new Semaphore(MOST_QUERIES);
+    private final Semaphore room = new Semaphore(MAX_QUERIES);
     private final List<Subscription> open = new ArrayList<>();
 
     /** Queries end on the thread that completes all futures of the node, so observation handlers must not run there. */
-    private final ThreadPoolExecutor endings =
-            DaemonThreadFactory.executor("gossip-observations", 1, MOST_OBSERVATIONS);
+    private final ThreadPoolExecutor endings = DaemonThreadFactory.executor("gossip-observations", 1, MAX_OBSERVATIONS);
 
     private final UserCode observers = new UserCode(System::nanoTime);
 
@@ -98,7 +97,7 @@ public final class GossipSubscriptions implements SmartLifecycle {
 
     private void submit(Executor executor, GossipQueryHandler handler, ReceivedQuery query) {
         if (!room.tryAcquire()) {
-            throw new RejectedExecutionException(MOST_QUERIES + " queries wait for slow handlers");
+            throw new RejectedExecutionException(MAX_QUERIES + " queries wait for slow handlers");
         }
         try {
             executor.execute(() -> call(handler, query));

@@ -56,7 +56,7 @@ final class GossipNameResolver extends NameResolver {
      * Most members that are probed for one lost connection, because gRPC does not say which connection it was. In a
      * larger service, the callers choose different ones.
      */
-    static final int MOST_PROBES = 10;
+    static final int MAX_PROBES = 10;
 
     /**
      * Replaces addresses that must no longer be called. Neither an error nor an empty list does that: with
@@ -170,7 +170,7 @@ final class GossipNameResolver extends NameResolver {
                 .map(instance -> ((GossipServiceInstance) instance).member())
                 .collect(Collectors.toCollection(ArrayList::new));
         Collections.shuffle(suspects);
-        suspects.stream().limit(MOST_PROBES).forEach(probe);
+        suspects.stream().limit(MAX_PROBES).forEach(probe);
         ask();
     }
 

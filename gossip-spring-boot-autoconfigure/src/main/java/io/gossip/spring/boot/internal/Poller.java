@@ -16,7 +16,7 @@ public final class Poller {
 
     private static final Logger log = LoggerFactory.getLogger(Poller.class);
 
-    private static final long PATIENCE_MILLIS = 5_000;
+    private static final long TIMEOUT_MILLIS = 5_000;
 
     private final Thread thread;
     private volatile boolean stopped;
@@ -77,7 +77,7 @@ public final class Poller {
     public void stop() {
         cancel();
         try {
-            thread.join(PATIENCE_MILLIS);
+            thread.join(TIMEOUT_MILLIS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }

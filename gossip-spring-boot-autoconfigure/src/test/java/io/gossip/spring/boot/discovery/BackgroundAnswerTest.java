@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Timeout;
 
 class BackgroundAnswerTest {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(1);
+    private static final Duration TIMEOUT = Duration.ofSeconds(1);
 
     private final Queue<Runnable> background = new ArrayDeque<>();
     private long now = Long.MAX_VALUE - 5; // System.nanoTime() may overflow
@@ -64,7 +64,7 @@ class BackgroundAnswerTest {
     @Test
     void callersWaitOnlyOnceForARegistryThatHangs() {
         assertThat(get()).isNull();
-        pass(PATIENCE);
+        pass(TIMEOUT);
         assertThat(get()).isEqualTo("nothing");
         pass(Duration.ofMinutes(1));
         assertThat(get()).isEqualTo("nothing");
@@ -187,7 +187,7 @@ class BackgroundAnswerTest {
     }
 
     private String get() {
-        return answer.get(PATIENCE, false);
+        return answer.get(TIMEOUT, false);
     }
 
     private void pass(Duration time) {

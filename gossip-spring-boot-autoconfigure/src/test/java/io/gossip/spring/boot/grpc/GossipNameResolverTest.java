@@ -202,7 +202,7 @@ class GossipNameResolverTest {
 
         resolver.refresh();
         assertThat(probed)
-                .hasSize(GossipNameResolver.MOST_PROBES)
+                .hasSize(GossipNameResolver.MAX_PROBES)
                 .doesNotHaveDuplicates()
                 .allMatch(name -> name.startsWith("node-"));
     }

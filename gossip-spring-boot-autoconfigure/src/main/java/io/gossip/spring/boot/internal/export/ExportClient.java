@@ -35,13 +35,13 @@ import org.springframework.core.NestedExceptionUtils;
 /** Reaches the exporters by HTTPS. Thread-safe. */
 public final class ExportClient implements Exporters {
 
-    private static final int TIMEOUT_MILLIS = (int) LONGEST_WAIT.multipliedBy(2).toMillis();
+    private static final int TIMEOUT_MILLIS = (int) MAX_WAIT.multipliedBy(2).toMillis();
 
     /** Linux repeats a lost attempt after 1 s and 3 s, and then not before 7 s. The start of an application may wait for this. */
     private static final int CONNECT_MILLIS = 4_000;
 
     /** The timeouts of a connection apply to each read, and would not end an answer that trickles in. */
-    private static final Duration LONGEST_REQUEST = Duration.ofSeconds(15);
+    private static final Duration MAX_REQUEST = Duration.ofSeconds(15);
 
     /** Its length is a multiple of three, so all headers with it begin alike in base64. */
     private static final String USER = "importer:";
@@ -154,7 +154,7 @@ public final class ExportClient implements Exporters {
             connection.setRequestProperty("Authorization", basic(USER + password));
         }
         CompletableFuture<Void> end =
-                new CompletableFuture<Void>().orTimeout(LONGEST_REQUEST.toNanos(), TimeUnit.NANOSECONDS);
+                new CompletableFuture<Void>().orTimeout(MAX_REQUEST.toNanos(), TimeUnit.NANOSECONDS);
         var unused = end.exceptionally(late -> {
             sockets.close();
             return null;
@@ -163,7 +163,7 @@ public final class ExportClient implements Exporters {
             return answer(connection, known != null);
         } catch (IOException | RuntimeException e) { // a connection that is closed meanwhile may throw anything
             throw end.isDone()
-                    ? new IOException("its answer takes more than " + LONGEST_REQUEST.toSeconds() + " s", e)
+                    ? new IOException("its answer takes more than " + MAX_REQUEST.toSeconds() + " s", e)
                     : explained(e, proxyFor(url));
         } finally {
             end.complete(null);

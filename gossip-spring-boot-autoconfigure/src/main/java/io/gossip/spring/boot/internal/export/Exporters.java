@@ -18,7 +18,7 @@ public interface Exporters {
     String PATH = "/v1/services";
 
     /** How long an agent lets a request wait for the next version. */
-    Duration LONGEST_WAIT = Duration.ofSeconds(3);
+    Duration MAX_WAIT = Duration.ofSeconds(3);
 
     /** Bounds the threads and the downloads that one host name causes. */
     int MAX_ADDRESSES = 8;

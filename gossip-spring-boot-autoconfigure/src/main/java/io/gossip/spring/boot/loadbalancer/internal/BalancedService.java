@@ -204,7 +204,7 @@ public final class BalancedService {
         return refresh();
     }
 
-    /** Notes that the client moves calls away from sick instances as the judge demands. */
+    /** Notes that the client moves calls away from sick instances as the detector demands. */
     public void startMovingCalls() {
         moved = true;
         if (settings.avoidSick() && settings.avoidSickExcept().stream().noneMatch(name.called()::equalsIgnoreCase)) {

@@ -35,7 +35,7 @@ public final class Connectivity {
     private static final long FORGET_NANOS = Duration.ofMinutes(10).toNanos();
 
     /** The most instances that are tested for one call. */
-    public static final int MOST_TESTS = 16;
+    public static final int MAX_TESTS = 16;
 
     private static final int TESTS_AT_ONCE = 4;
 
@@ -122,7 +122,7 @@ public final class Connectivity {
      */
     public CompletableFuture<Boolean> anyAccepts(Stream<ServiceInstance> instances) {
         Queue<ServiceInstance> left =
-                new ConcurrentLinkedQueue<>(instances.limit(MOST_TESTS).toList());
+                new ConcurrentLinkedQueue<>(instances.limit(MAX_TESTS).toList());
         CompletableFuture<Boolean> any = new CompletableFuture<>();
         CompletableFuture<?>[] searches = Stream.generate(() -> testNext(left))
                 .limit(TESTS_AT_ONCE)

@@ -19,12 +19,12 @@ import org.springframework.cloud.client.ServiceInstance;
 final class RefusedInstances {
 
     /** About the time that the cluster needs to declare a member failed. */
-    static final Duration SHORTEST = Duration.ofSeconds(5);
+    static final Duration MIN_AVOIDANCE = Duration.ofSeconds(5);
 
-    static final Duration LONGEST = Duration.ofMinutes(1);
+    static final Duration MAX_AVOIDANCE = Duration.ofMinutes(1);
 
     /** Maximum number of entries; the one with the oldest refusal is dropped first. */
-    static final int MOST = 100;
+    static final int MAX_INSTANCES = 100;
 
     private record Refused(long nanos, long untilNanos) {}
 
@@ -45,7 +45,7 @@ final class RefusedInstances {
 
     /** Grows with every change, and whenever the time of an entry is over. */
     long version() {
-        long version = changes.get() * (MOST + 1);
+        long version = changes.get() * (MAX_INSTANCES + 1);
         for (Refused known : all.values()) {
             version += isAvoided(known) ? 0 : 1;
         }
@@ -58,10 +58,11 @@ final class RefusedInstances {
         change(next -> {
             if (!isAvoided(next.get(address))) {
                 Refused before = next.remove(address);
-                long nanos = before == null ? SHORTEST.toNanos() : Math.min(2 * before.nanos, LONGEST.toNanos());
+                long nanos =
+                        before == null ? MIN_AVOIDANCE.toNanos() : Math.min(2 * before.nanos, MAX_AVOIDANCE.toNanos());
                 next.put(address, new Refused(nanos, nanoTime.getAsLong() + nanos));
             }
-            if (next.size() > MOST) {
+            if (next.size() > MAX_INSTANCES) {
                 next.remove(next.keySet().iterator().next());
             }
         });

@@ -9,7 +9,7 @@ import org.springframework.cloud.client.ServiceInstance;
 
 class RefusedInstancesTest {
 
-    private static final Duration SHORTEST = RefusedInstances.SHORTEST;
+    private static final Duration MIN_AVOIDANCE = RefusedInstances.MIN_AVOIDANCE;
 
     private long now = Long.MAX_VALUE - 1; // System.nanoTime() may overflow
     private final RefusedInstances refused = new RefusedInstances(() -> now);
@@ -24,7 +24,7 @@ class RefusedInstancesTest {
                 .as("another object for the same instance")
                 .isTrue();
         assertThat(refused.isAvoided(instance(8081))).isFalse();
-        pass(SHORTEST.minusNanos(1));
+        pass(MIN_AVOIDANCE.minusNanos(1));
         assertThat(refused.isAvoided(one)).isTrue();
         pass(Duration.ofNanos(1));
         assertThat(refused.isAvoided(one)).isFalse();
@@ -32,7 +32,7 @@ class RefusedInstancesTest {
 
     @Test
     void doublesTheTimeAfterEachRefusalUpToALimit() {
-        Duration expected = SHORTEST;
+        Duration expected = MIN_AVOIDANCE;
         for (int refusal = 0; refusal < 10; refusal++) {
             refused.add(one);
             pass(expected.minusNanos(1));
@@ -40,9 +40,9 @@ class RefusedInstancesTest {
             pass(Duration.ofNanos(1));
             assertThat(refused.isAvoided(one)).as("%s", expected).isFalse();
             Duration twice = expected.multipliedBy(2);
-            expected = twice.compareTo(RefusedInstances.LONGEST) < 0 ? twice : RefusedInstances.LONGEST;
+            expected = twice.compareTo(RefusedInstances.MAX_AVOIDANCE) < 0 ? twice : RefusedInstances.MAX_AVOIDANCE;
         }
-        assertThat(expected).isEqualTo(RefusedInstances.LONGEST);
+        assertThat(expected).isEqualTo(RefusedInstances.MAX_AVOIDANCE);
     }
 
     @Test
@@ -50,31 +50,32 @@ class RefusedInstancesTest {
         for (int call = 0; call < 50; call++) {
             refused.add(one);
         }
-        pass(SHORTEST);
+        pass(MIN_AVOIDANCE);
         assertThat(refused.isAvoided(one)).isFalse();
     }
 
     @Test
     void aResponseResetsTheTime() {
         refused.add(one);
-        pass(SHORTEST);
+        pass(MIN_AVOIDANCE);
         refused.add(one);
         refused.remove(one);
         assertThat(refused.isAvoided(one)).isFalse();
 
         refused.add(one);
-        pass(SHORTEST);
+        pass(MIN_AVOIDANCE);
         assertThat(refused.isAvoided(one)).isFalse();
     }
 
     @Test
     void limitsTheNumberOfEntries() {
-        for (int port = 1; port <= RefusedInstances.MOST + 1; port++) {
+        for (int port = 1; port <= RefusedInstances.MAX_INSTANCES + 1; port++) {
             refused.add(instance(port));
         }
         assertThat(refused.isAvoided(instance(1))).isFalse();
         assertThat(refused.isAvoided(instance(2))).isTrue();
-        assertThat(refused.isAvoided(instance(RefusedInstances.MOST + 1))).isTrue();
+        assertThat(refused.isAvoided(instance(RefusedInstances.MAX_INSTANCES + 1)))
+                .isTrue();
     }
 
     private void pass(Duration time) {

@@ -32,7 +32,7 @@ final class Instance {
     private static final double REFUSAL_SECONDS = 0.002;
 
     /** A period of the quota lasts a minute, or longer if it would have fewer calls than this. */
-    private static final int SMALLEST_QUOTA = 100;
+    private static final int MIN_QUOTA = 100;
 
     final int number;
     boolean ofFallback;
@@ -128,7 +128,7 @@ final class Instance {
     }
 
     private boolean takeQuota(double now) {
-        double length = Math.max(60, SMALLEST_QUOTA / capacity);
+        double length = Math.max(60, MIN_QUOTA / capacity);
         long current = (long) (now / length);
         usedQuota = current == period ? usedQuota + 1 : 1;
         period = current;

@@ -35,7 +35,7 @@ import org.springframework.util.function.SingletonSupplier;
  *   <li>Other calls take {@link Turns}. If the load of zones is bounded, the zones take {@linkplain ZoneTurns turns} first. An
  *       instance passes if the call's {@link Ranking} overrules it. Another one stands in for it if that one has
  *       {@linkplain OutlierDetector#isLessBusy fewer open calls}, so calls that do not overlap take strict turns.
- *   <li>If the judge objects to the instance whose turn it is, the call is {@linkplain Moves moved}.
+ *   <li>If the detector objects to the instance whose turn it is, the call is {@linkplain Moves moved}.
  * </ol>
  *
  * <p>A sticky session moves away from an unhealthy instance, but stays with a failing or slow one.

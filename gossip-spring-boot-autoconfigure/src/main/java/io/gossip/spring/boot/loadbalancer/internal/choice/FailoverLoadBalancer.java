@@ -36,7 +36,7 @@ import reactor.core.publisher.Mono;
  * Hands each attempt of a call to the load balancer of a service or to that of its fallback, as {@link Failover} decides.
  * It repeats nothing: a call reaches the fallback after a refusal just as it would reach another instance.
  *
- * <p>One usable instance prevents a failover, except for a call that has tested {@link Connectivity#MOST_TESTS} other
+ * <p>One usable instance prevents a failover, except for a call that has tested {@link Connectivity#MAX_TESTS} other
  * instances in vain. A doubtful instance keeps its calls unless an instance of the fallback accepts a test connection.
  * A {@code WebClient} call that starts on an event loop cannot wait for that test, so the first such call after a quiet
  * minute may still go to the doubtful instance. In an application's tests, the fallback has to listen on loopback to
@@ -208,7 +208,7 @@ final class FailoverLoadBalancer implements ReactorServiceInstanceLoadBalancer {
             return (away ? there.offered() : Mono.just(offered))
                     .flatMap(list -> balancer(away).choose(list, lookup(away), refused -> {
                         refusing.addAll(refused);
-                        if (refused.size() + here.tried().size() >= Connectivity.MOST_TESTS) {
+                        if (refused.size() + here.tried().size() >= Connectivity.MAX_TESTS) {
                             givenUp = any -> failover.isAtFallback(any) == away;
                         }
                         return failsOver(offered)

@@ -231,7 +231,7 @@ public final class RankingLoadBalancer implements ReactorServiceInstanceLoadBala
                         return Mono.just(instance);
                     }
                     tried.add(InstanceAddress.of(instance));
-                    return tried.size() < Connectivity.MOST_TESTS
+                    return tried.size() < Connectivity.MAX_TESTS
                             ? untried(lookup, tried).flatMap(next -> firstNotRefusing(next, lookup, tried))
                             : Mono.empty();
                 });

@@ -9,7 +9,7 @@ final class OpenCalls {
 
     record OpenCall(int id, CalledInstance instance, long began, boolean late) {}
 
-    private static final int MOST_LATE = 10_000;
+    private static final int MAX_LATE = 10_000;
 
     private final Map<Integer, OpenCall> onTime = new LinkedHashMap<>();
     private final Map<Integer, OpenCall> late = new LinkedHashMap<>();
@@ -39,7 +39,7 @@ final class OpenCalls {
         }
         onTime.remove(oldest.id);
         late.put(oldest.id, new OpenCall(oldest.id, oldest.instance, oldest.began, true));
-        if (late.size() > MOST_LATE) {
+        if (late.size() > MAX_LATE) {
             late.remove(late.keySet().iterator().next());
         }
         return oldest;

@@ -231,7 +231,8 @@ public final class OutlierDetector<K> {
                 }
             });
         }
-        baseline.add(instance, outcome, now - call.began(), calm, !ruling.avoided().isEmpty() || ruling.spreads());
+        baseline.add(
+                instance, outcome, now - call.began(), calm, !ruling.avoided().isEmpty() || ruling.spreads());
     }
 
     private boolean tellsOfZone(CalledInstance instance) {

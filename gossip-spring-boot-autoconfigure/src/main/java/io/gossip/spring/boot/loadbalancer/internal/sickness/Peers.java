@@ -17,7 +17,7 @@ final class Peers<K> {
     private static final long IDLE = FORGET / 10;
 
     /** Keeps a failed call cheap in a large service. */
-    private static final int MOST_PEERS = 64;
+    private static final int MAX_PEERS = 64;
 
     /** An instance is a peer if it has had a call within so many rounds. */
     private static final int RECENT_ROUNDS = 4;
@@ -142,7 +142,7 @@ final class Peers<K> {
                 .filter(peer -> !peer.unhealthy && !peer.failures.isProven())
                 .map(kind)
                 .filter(evidence -> !evidence.isProven() && evidence.results.size() > 0)
-                .limit(MOST_PEERS)
+                .limit(MAX_PEERS)
                 .mapToDouble(evidence -> Math.max(evidence.results.usually(0), evidence.results.now()))
                 .sorted()
                 .toArray();

@@ -17,7 +17,7 @@ final class QueueWatch {
     private static final double CHANCE = 0.003;
 
     /** Calls count as being delayed at least this often anyway, so that a series has at least two. */
-    private static final double LEAST_SHARE = 0.05;
+    private static final double MIN_SHARE = 0.05;
 
     /** Stands for the delay of a call that has timed out, and for that of no series. */
     static final long ENDLESS = Long.MAX_VALUE;
@@ -46,7 +46,7 @@ final class QueueWatch {
             return false;
         }
         leastDelay = Math.min(leastDelay, delay);
-        chance *= Math.max(delay == ENDLESS ? 0 : usually, LEAST_SHARE);
+        chance *= Math.max(delay == ENDLESS ? 0 : usually, MIN_SHARE);
         if (delay > 0 && chance > CHANCE) {
             return false;
         }

@@ -117,7 +117,7 @@ class FailoverLoadBalancerTest {
                 int answered = caller.call(method);
 
                 assertThat(answered).as("%s, %d refuse", method, refusing).isNotEqualTo(FAILED);
-                if (refusing < Connectivity.MOST_TESTS) {
+                if (refusing < Connectivity.MAX_TESTS) {
                     assertThat(answered).as("%s, %d refuse", method, refusing).isEqualTo(refusing + 1);
                 }
             }
