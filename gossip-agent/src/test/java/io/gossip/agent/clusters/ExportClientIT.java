@@ -139,7 +139,8 @@ class ExportClientIT {
         int port = FreePorts.first();
         ProxySelector before = ProxySelector.getDefault();
         stops.add(() -> ProxySelector.setDefault(before));
-        ProxySelector.setDefault(ProxySelector.of(new InetSocketAddress("127.0.0.1", port)));
+        InetAddress withoutName = InetAddress.getByAddress(new byte[] {127, 0, 0, 1});
+        ProxySelector.setDefault(ProxySelector.of(new InetSocketAddress(withoutName, port)));
 
         assertThatIOException()
                 .isThrownBy(() -> client().to(url, null).next(null))

@@ -147,16 +147,16 @@ public final class CatalogRules implements SimulationListener {
             return;
         }
         simulation.after(BETWEEN_CHECKS, () -> check(checked));
-        Duration recovery = simulation.elapsed().minus(checked.since);
-        List<String> wrong = wrong(recovery);
+        Duration calm = simulation.elapsed().minus(checked.since);
+        List<String> wrong = wrong(calm);
         if (wrong.isEmpty()) {
-            Duration after = Objects.requireNonNullElse(checked.rightAfter, recovery);
+            Duration after = Objects.requireNonNullElse(checked.rightAfter, calm);
             checked.rightAfter = after;
-            if (recovery.equals(recovery) && !checked.since.isZero()) {
+            if (calm.equals(recovery) && !checked.since.isZero()) {
                 recovered.accept(after);
                 checker.count("met " + Liveness.L19 + " all catalogs are right");
             }
-        } else if (recovery.compareTo(recovery) < 0) {
+        } else if (calm.compareTo(recovery) < 0) {
             checked.rightAfter = null;
         } else {
             throw checker.violated(
@@ -164,14 +164,14 @@ public final class CatalogRules implements SimulationListener {
                     "the cluster",
                     "that " + Liveness.L19.meaning() + ", from " + Violation.seconds(recovery)
                             + " after the last fault on",
-                    "after " + Violation.seconds(recovery) + " " + String.join("; ", wrong));
+                    "after " + Violation.seconds(calm) + " " + String.join("; ", wrong));
         }
     }
 
     /** A few examples, as clauses. */
-    private List<String> wrong(Duration recovery) {
+    private List<String> wrong(Duration calm) {
         List<Instance> serving = pods.instances().stream()
-                .filter(instance -> instance.isServing() && isDue(instance, recovery))
+                .filter(instance -> instance.isServing() && isDue(instance, calm))
                 .toList();
         List<String> wrong = new ArrayList<>();
         for (Caller caller : departures.callers()) {
@@ -182,13 +182,13 @@ public final class CatalogRules implements SimulationListener {
                 }
             }
             for (Instance instance : caller.offered().keySet()) {
-                if (instance.isServing() || !isDue(instance, recovery)) {
+                if (instance.isServing() || !isDue(instance, calm)) {
                     continue;
                 }
                 if (!caller.keeps(instance) || !caller.hasLostMost()) {
                     wrong.add(caller + " offers " + caller.show(instance) + ", which ended "
                             + Violation.seconds(instance.unchangedFor()) + " ago");
-                } else if (recovery.equals(recovery)) {
+                } else if (calm.equals(recovery)) {
                     checker.count("offered after it ended: most members have failed together");
                 }
             }
@@ -200,8 +200,8 @@ public final class CatalogRules implements SimulationListener {
     }
 
     /** What a fault has changed counts at once, so that the measured times are not too short. */
-    private boolean isDue(Instance instance, Duration recovery) {
+    private boolean isDue(Instance instance, Duration calm) {
         return instance.unchangedFor().compareTo(freshness) >= 0
-                || instance.unchangedFor().compareTo(recovery) >= 0;
+                || instance.unchangedFor().compareTo(calm) >= 0;
     }
 }

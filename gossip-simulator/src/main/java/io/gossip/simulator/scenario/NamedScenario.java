@@ -26,11 +26,11 @@ public enum NamedScenario {
     MASS_CRASH("a third of the nodes crash at the same time, and come back after a minute", Duration.ofMinutes(1));
 
     private final String description;
-    private final Duration recovery;
+    private final Duration calm;
 
-    NamedScenario(String description, Duration recovery) {
+    NamedScenario(String description, Duration calm) {
         this.description = description;
-        this.recovery = recovery;
+        this.calm = calm;
     }
 
     /**
@@ -40,7 +40,7 @@ public enum NamedScenario {
      */
     public Scenario of(int nodes) {
         FaultScript faults = FaultScript.parse(script(nodes));
-        return Scenario.of(nodes).with(faults).lasting(faults.length().plus(recovery));
+        return Scenario.of(nodes).with(faults).lasting(faults.length().plus(calm));
     }
 
     private String script(int nodes) {

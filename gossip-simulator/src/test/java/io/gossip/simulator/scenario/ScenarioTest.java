@@ -73,9 +73,9 @@ class ScenarioTest {
 
     @Test
     void serfSendsMoreThanMembershipAlone() {
-        Scenario recovery = Scenario.of(30);
-        double alone = recovery.run().statistics().bytesPerNodeSecond();
-        Scenario withSerf = recovery.with(NodeSettings.LAN.withSerf());
+        Scenario calm = Scenario.of(30);
+        double alone = calm.run().statistics().bytesPerNodeSecond();
+        Scenario withSerf = calm.with(NodeSettings.LAN.withSerf());
 
         assertThat(withSerf.run().statistics().bytesPerNodeSecond()).isGreaterThan(alone);
     }

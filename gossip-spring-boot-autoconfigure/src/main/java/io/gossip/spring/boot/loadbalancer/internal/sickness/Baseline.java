@@ -35,7 +35,7 @@ final class Baseline {
     /**
      * Learns from a result.
      *
-     * @param recovery whether no instance has been sick for a while; otherwise the usual loss may only fall
+     * @param calm whether no instance has been sick for a while; otherwise the usual loss may only fall
      * @param moving whether this caller moves calls; then it has to fall to half
      */
     void add(CalledInstance instance, Outcome outcome, long duration, boolean calm, boolean moving) {
