@@ -4,7 +4,7 @@
 
     <groupId>io.gossip</groupId>
     <artifactId>gossip-parent</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>0.5.0-SNAPSHOT</version>
     <packaging>pom</packaging>
 
     <name>Gossip</name>
@@ -264,6 +264,13 @@
                 <plugin>
                     <artifactId>maven-jar-plugin</artifactId>
                     <version>3.5.1</version>
+                    <configuration>
+                        <archive>
+                            <manifest>
+                                <addDefaultImplementationEntries>true</addDefaultImplementationEntries>
+                            </manifest>
+                        </archive>
+                    </configuration>
                 </plugin>
                 <plugin>
                     <artifactId>maven-source-plugin</artifactId>
@@ -473,11 +480,11 @@
             </build>
         </profile>
         <!--
-            Names the commit in the jar of each module that has this file, since all builds share one version. An entry of the
-            manifest would be stale, because Maven keeps a jar if just the commit has changed.
+            Puts the licence, the version and the commit into the jar of each published module. In the manifest the commit would
+            be stale, because Maven keeps a jar if just the commit has changed.
         -->
         <profile>
-            <id>commit</id>
+            <id>published</id>
             <activation>
                 <file>
                     <exists>src/main/build/commit.properties</exists>
@@ -509,6 +516,24 @@
                                     </resources>
                                 </configuration>
                             </execution>
+                            <execution>
+                                <id>licence</id>
+                                <phase>process-resources</phase>
+                                <goals>
+                                    <goal>copy-resources</goal>
+                                </goals>
+                                <configuration>
+                                    <outputDirectory>${project.build.outputDirectory}/META-INF</outputDirectory>
+                                    <resources>
+                                        <resource>
+                                            <directory>..</directory>
+                                            <includes>
+                                                <include>LICENSE</include>
+                                            </includes>
+                                        </resource>
+                                    </resources>
+                                </configuration>
+                            </execution>
                         </executions>
                     </plugin>
                 </plugins>
@@ -533,6 +558,8 @@
                     <plugin>
                         <artifactId>maven-source-plugin</artifactId>
                         <configuration>
+                            <!-- Maven Central wants this jar even of the starter, which has no sources. -->
+                            <forceCreation>true</forceCreation>
                             <archive>
                                 <addMavenDescriptor>false</addMavenDescriptor>
                             </archive>

@@ -5,7 +5,7 @@
     <parent>
         <groupId>io.gossip</groupId>
         <artifactId>gossip-parent</artifactId>
-        <version>0.1.0-SNAPSHOT</version>
+        <version>0.5.0-SNAPSHOT</version>
     </parent>
 
     <artifactId>gossip-agent</artifactId>
@@ -67,10 +67,6 @@
                 <artifactId>maven-jar-plugin</artifactId>
                 <configuration>
                     <archive>
-                        <manifest>
-                            <!-- The version that the agent prints. -->
-                            <addDefaultImplementationEntries>true</addDefaultImplementationEntries>
-                        </manifest>
                         <manifestEntries>
                             <!-- Netty's native calls; JDK 24 and later warn about them otherwise. -->
                             <Enable-Native-Access>ALL-UNNAMED</Enable-Native-Access>

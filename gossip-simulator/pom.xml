@@ -5,7 +5,7 @@
     <parent>
         <groupId>io.gossip</groupId>
         <artifactId>gossip-parent</artifactId>
-        <version>0.1.0-SNAPSHOT</version>
+        <version>0.5.0-SNAPSHOT</version>
     </parent>
 
     <artifactId>gossip-simulator</artifactId>
@@ -173,6 +173,10 @@
                                     </manifestEntries>
                                 </transformer>
                                 <transformer implementation="org.apache.maven.plugins.shade.resource.ServicesResourceTransformer" />
+                                <transformer implementation="org.apache.maven.plugins.shade.resource.IncludeResourceTransformer">
+                                    <resource>META-INF/LICENSE</resource>
+                                    <file>${project.basedir}/../LICENSE</file>
+                                </transformer>
                             </transformers>
                             <filters>
                                 <filter>
@@ -189,7 +193,7 @@
                                         <exclude>META-INF/*.RSA</exclude>
                                         <exclude>META-INF/MANIFEST.MF</exclude>
                                         <exclude>**/module-info.class</exclude>
-                                        <!-- Each jar has its own; nobody reads them there. -->
+                                        <!-- These would overwrite each other. -->
                                         <exclude>META-INF/LICENSE*</exclude>
                                         <exclude>META-INF/NOTICE*</exclude>
                                     </excludes>

@@ -5,7 +5,7 @@
     <parent>
         <groupId>io.gossip</groupId>
         <artifactId>gossip-parent</artifactId>
-        <version>0.1.0-SNAPSHOT</version>
+        <version>0.5.0-SNAPSHOT</version>
     </parent>
 
     <artifactId>gossip-spring-boot-starter</artifactId>
@@ -49,16 +49,6 @@
     </dependencies>
 
     <build>
-        <resources>
-            <!-- The licence: a jar needs something in it. -->
-            <resource>
-                <directory>..</directory>
-                <includes>
-                    <include>LICENSE</include>
-                </includes>
-                <targetPath>META-INF</targetPath>
-            </resource>
-        </resources>
         <plugins>
             <plugin>
                 <artifactId>maven-jar-plugin</artifactId>

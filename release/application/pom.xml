@@ -35,7 +35,7 @@
 
     <dependencies>
         <dependency>
-            <groupId>io.gossip</groupId>
+            <groupId>${gossip.group}</groupId>
             <artifactId>gossip-spring-boot-starter</artifactId>
             <version>${gossip.version}</version>
         </dependency>

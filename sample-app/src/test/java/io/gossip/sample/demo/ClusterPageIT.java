@@ -180,7 +180,8 @@ class ClusterPageIT {
             assertThat(browser.orElseThrow()
                             .domAfter(1_000, "http://127.0.0.1:" + port + "/actuator/gossippage", directory))
                     .contains("<title>The certificate of this node expired at 2", "CN=web1, valid until 2")
-                    .contains("The renewed certificate is not used: ", "a bundle with a keystore");
+                    .contains("The renewed certificate is not used: ", "a bundle with a keystore")
+                    .containsPattern("Gossip version</dt><dd>\\d+\\.\\d+\\.\\d+");
         }
     }
 

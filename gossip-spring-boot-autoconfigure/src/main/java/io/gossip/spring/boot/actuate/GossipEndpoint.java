@@ -121,7 +121,7 @@ public final class GossipEndpoint {
                 serf.isolation().orElse(null),
                 serf.nameConflict().map(NameConflict::toString).orElse(null),
                 serf.warnings(),
-                BuildCommit.ID);
+                StarterBuild.COMMIT);
     }
 
     /** Null if the node is closed or does not answer. */

@@ -58,7 +58,7 @@ public final class GossipEndpointAutoConfiguration {
                     .registerReflectionHints(
                             hints.reflection(), PageState.StateDescriptor.class, PageState.CallsDescriptor.class);
             GossipPageEndpoint.files().forEach(hints.resources()::registerResource);
-            hints.resources().registerPattern(BuildCommit.FILE);
+            hints.resources().registerPattern(StarterBuild.FILE);
         }
     }
 

@@ -106,6 +106,7 @@ final class PageState {
         Answers last = answers;
         return new StateDescriptor(
                 Instant.now(),
+                StarterBuild.VERSION,
                 cluster.cluster(),
                 last.views,
                 roundTrips(),
@@ -208,6 +209,7 @@ final class PageState {
      * What the page shows.
      *
      * @param time the time of this node, from which the page calculates how long ago something happened
+     * @param version of the starter on this node; null if it is unknown
      * @param cluster the same as the endpoint {@code gossip}
      * @param views how the members see the cluster; empty until they have answered
      * @param roundTrips between all members; null in large clusters
@@ -223,6 +225,7 @@ final class PageState {
      */
     record StateDescriptor(
             Instant time,
+            @Nullable String version,
             ClusterDescriptor cluster,
             List<MemberView> views,
             @Nullable RoundTripsDescriptor roundTrips,

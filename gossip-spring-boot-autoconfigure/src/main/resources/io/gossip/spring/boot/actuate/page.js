@@ -39,7 +39,7 @@ async function ask() {
 }
 
 /* Any field may be missing. Adds the instances, zone and host of each member, and how it sees the cluster. */
-function complete({ time, cluster = {}, views = [], roundTrips, news, expectedMembers, certificate, overloadedZones, imports = [], misspelled = [],
+function complete({ time, version, cluster = {}, views = [], roundTrips, news, expectedMembers, certificate, overloadedZones, imports = [], misspelled = [],
   emergencyFile, calls: table, troubled = [], changes = [], refreshMillis = LOOK_EVERY }) {
   const { self = {}, members = [], services = {}, avoided = [] } = cluster;
   const history = [...changes, ...cluster.history ?? []].sort((a, b) => Date.parse(b.time) - Date.parse(a.time));
@@ -63,7 +63,7 @@ function complete({ time, cluster = {}, views = [], roundTrips, news, expectedMe
   const present = members.filter(isPresent);
   const others = present.filter(member => member.name !== self.name && member.view).map(member => member.view);
   const agreeing = others.filter(view => view.agrees).length + 1, now = time ? Date.parse(time) : Date.now();
-  return { now, self, members, guests, present, history, views: others, agreeing, roundTrips, news, expectedMembers, certificate,
+  return { now, version, self, members, guests, present, history, views: others, agreeing, roundTrips, news, expectedMembers, certificate,
     overloadedZones, imports, misspelled, emergencyFile, calls, instances, refreshMillis };
 }
 
@@ -287,7 +287,7 @@ function showHistory({ now, history }, matches) {
   fill("history", ...changes, changes.length === 0 && el("li", "note", "No changes"));
 }
 
-function showNode({ self, certificate }) {
+function showNode({ self, certificate, version }) {
   const waiting = Object.entries(self.queues ?? {}).filter(([, length]) => length > 0).map(([name, length]) => length + " " + (name === "members" ? "about members" : name));
   fill("node", ...facts(
     ["Health score", self.healthScore === 0 ? "0, healthy" : self.healthScore && self.healthScore + ", misses answers to its probes"],
@@ -296,6 +296,7 @@ function showNode({ self, certificate }) {
     ["Rejected inputs", self.rejectedInputs !== undefined && String(self.rejectedInputs)],
     ["Size of tags", self.tagBytes !== undefined && self.tagBytes + " of " + self.maxTagBytes + " bytes"],
     ["Certificate", certificate && certificate.subject + ", valid until " + certificate.until],
+    ["Gossip version", version],
     ["Built from", self.commit && "commit " + self.commit.slice(0, 12)],
     ["Keys", (self.keys ?? []).map(key => el("span", "chip", key))]));
 }

@@ -271,7 +271,7 @@ class GossipActuatorAutoConfigurationTest {
                                 "members":[%s],"services":{},\
                                 "history":[{"time":"%s","member":"a","text":"a at %s joined"}],"avoided":[],"sources":{}}\
                                 """.formatted(
-                                            JsonMapper.shared().writeValueAsString(BuildCommit.ID),
+                                            JsonMapper.shared().writeValueAsString(StarterBuild.COMMIT),
                                             member,
                                             node.serf().self().cause().since(),
                                             node.advertisedAddress()));
