@@ -147,8 +147,8 @@ public final class GossipAutoConfiguration {
 
     @Bean
     @ConditionalOnMissingBean
-    KeptLists gossipKeptLists() {
-        return new KeptLists();
+    KeptLists gossipKeptLists(NodeSettings settings) {
+        return new KeptLists(!settings.mode().remoteCaller());
     }
 
     @Bean
@@ -313,20 +313,16 @@ public final class GossipAutoConfiguration {
     @Bean
     @ConditionalOnMissingBean
     InstanceSources gossipInstanceSources(
-            NodeSettings settings,
             EmergencyFile emergency,
             ServiceCatalog catalog,
             GossipNode node,
             KeptLists kept,
             LocalServices local,
             RemoteLists remote) {
-        // Kept lists last until the node has company. That of a remote caller may stay alone, and they would hide the
-        // export.
-        KeptLists keptForCalls = settings.mode().remoteCaller() ? new KeptLists() : kept;
         return new InstanceSources(Map.of(
                 Kind.EMERGENCY_FILE, emergency,
                 Kind.CATALOG, new CatalogSource(catalog, () -> node.firstJoin(FIRST_JOIN_LIMIT)),
-                Kind.KEPT_LISTS, keptForCalls,
+                Kind.KEPT_LISTS, kept,
                 Kind.LOCAL_PROCESS, local,
                 Kind.REMOTE_CLUSTER, remote));
     }

@@ -3,6 +3,7 @@ package io.gossip.spring.boot.grpc;
 import static java.util.function.Predicate.not;
 
 import io.gossip.spring.boot.discovery.GossipServiceInstance;
+import io.gossip.spring.boot.internal.GrpcPort;
 import io.gossip.spring.boot.internal.SelfReport;
 import io.gossip.spring.boot.loadbalancer.internal.BalancedService;
 import io.gossip.spring.boot.loadbalancer.internal.Failover;
@@ -48,9 +49,6 @@ import org.springframework.cloud.client.discovery.DiscoveryClient;
  * runs in the channel's synchronization context.
  */
 final class GossipNameResolver extends NameResolver {
-
-    /** Metadata with the port of the gRPC server. The gRPC clients of Eureka, Consul and Nacos use the same key. */
-    static final String PORT = "gRPC_port";
 
     /**
      * Most members that are probed for one lost connection, because gRPC does not say which connection it was. In a
@@ -298,7 +296,8 @@ final class GossipNameResolver extends NameResolver {
         }
         String why = unknownHost != null
                 ? "No host of the service '" + service + "' can be resolved"
-                : "No instance of the service '" + service + "' offers gRPC: the metadata " + PORT + " is missing";
+                : "No instance of the service '" + service + "' offers gRPC: the metadata " + GrpcPort.KEY
+                        + " is missing";
         return new Resolution(addresses, unavailable(why, unknownHost), callable, true);
     }
 
@@ -312,19 +311,7 @@ final class GossipNameResolver extends NameResolver {
                 .toList());
     }
 
-    /** The gRPC port, or 0 if there is none. The key's case is ignored, because people type these tags by hand. */
     private static int port(ServiceInstance instance) {
-        Map<String, String> metadata = Objects.requireNonNullElse(instance.getMetadata(), Map.of());
-        for (Map.Entry<String, String> entry : metadata.entrySet()) {
-            if (entry.getKey().equalsIgnoreCase(PORT)) {
-                try {
-                    int port = Integer.parseInt(entry.getValue());
-                    return port <= 65_535 ? port : 0;
-                } catch (NumberFormatException notAPort) {
-                    return 0;
-                }
-            }
-        }
-        return 0;
+        return GrpcPort.of(Objects.requireNonNullElse(instance.getMetadata(), Map.of()));
     }
 }

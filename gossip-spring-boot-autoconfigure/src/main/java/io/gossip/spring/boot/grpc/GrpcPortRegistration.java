@@ -1,5 +1,6 @@
 package io.gossip.spring.boot.grpc;
 
+import io.gossip.spring.boot.internal.GrpcPort;
 import io.gossip.spring.boot.registry.GossipRegistration;
 import io.gossip.spring.boot.registry.GossipServiceRegistry;
 import java.util.Map;
@@ -30,8 +31,8 @@ final class GrpcPortRegistration implements ApplicationListener<GrpcServerStarte
             return; // an in-process server or a Unix socket, which other machines cannot reach
         }
         // A configured port takes precedence: it may be the one that a container publishes.
-        if (!configured.containsKey(GossipNameResolver.PORT)) {
-            registration.getMetadata().put(GossipNameResolver.PORT, Integer.toString(port));
+        if (!configured.containsKey(GrpcPort.KEY)) {
+            registration.getMetadata().put(GrpcPort.KEY, Integer.toString(port));
         }
         registration.setPort(port);
         registry.refresh();

@@ -41,7 +41,7 @@ class CatalogHeartbeatTest {
     private volatile List<Member> members = List.of();
     private final ServiceCatalog catalog = new ServiceCatalog(this::look);
     private final GenericApplicationContext context = new GenericApplicationContext();
-    private final KeptLists kept = new KeptLists();
+    private final KeptLists kept = new KeptLists(true);
     private final CatalogHeartbeat heartbeat = new CatalogHeartbeat(
             catalog,
             new InstanceSources(Map.of(Kind.KEPT_LISTS, kept)),

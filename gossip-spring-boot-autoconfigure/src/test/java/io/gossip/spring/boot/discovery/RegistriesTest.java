@@ -42,7 +42,7 @@ class RegistriesTest {
 
     private List<Member> members =
             List.of(Members.alive("a", Map.of("service", "billing", "port", "80", "zone", "new")));
-    private final KeptLists kept = new KeptLists();
+    private final KeptLists kept = new KeptLists(true);
     private EmergencyFile emergency = new EmergencyFile(null, kept);
     private long now;
     private boolean failsOver;

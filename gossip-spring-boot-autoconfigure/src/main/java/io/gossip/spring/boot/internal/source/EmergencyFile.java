@@ -2,6 +2,7 @@ package io.gossip.spring.boot.internal.source;
 
 import io.gossip.discovery.ServiceInstance;
 import io.gossip.runtime.Printable;
+import io.gossip.spring.boot.internal.GrpcPort;
 import io.gossip.spring.boot.internal.ListedServices;
 import io.gossip.wire.Address;
 import java.io.FileInputStream;
@@ -142,21 +143,14 @@ public final class EmergencyFile extends ListedSource {
         for (String service : calledByGrpc) {
             List<ServiceInstance> instances = services.getOrDefault(service, List.of());
             long lacking = instances.stream()
-                    .filter(instance -> !hasGrpcPort(instance))
+                    .filter(instance -> GrpcPort.of(instance.metadata()) == 0)
                     .count();
             if (lacking > 0) {
                 text.append(". gRPC calls cannot reach %d of the %d instances of %s, whose metadata lacks a valid %s"
-                        .formatted(lacking, instances.size(), Printable.of(service), EmergencyOrders.GRPC_PORT));
+                        .formatted(lacking, instances.size(), Printable.of(service), GrpcPort.KEY));
             }
         }
         return text.toString();
-    }
-
-    private static boolean hasGrpcPort(ServiceInstance instance) {
-        return EmergencyOrders.grpcPorts(instance).stream()
-                .filter(port -> port.matches("\\d{1,5}"))
-                .map(Integer::parseInt)
-                .anyMatch(port -> port > 0 && port <= Address.MAX_PORT);
     }
 
     /** One line for each service, so that the operator can confirm every change. */

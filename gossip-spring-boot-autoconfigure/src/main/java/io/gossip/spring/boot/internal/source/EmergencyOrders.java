@@ -3,6 +3,7 @@ package io.gossip.spring.boot.internal.source;
 import io.gossip.discovery.ServiceInstance;
 import io.gossip.internal.ReportTags;
 import io.gossip.runtime.Printable;
+import io.gossip.spring.boot.internal.GrpcPort;
 import io.gossip.spring.boot.internal.ListedServices;
 import java.io.IOException;
 import java.util.LinkedHashMap;
@@ -24,8 +25,6 @@ public record EmergencyOrders(
         Map<String, List<ServiceInstance>> services, boolean stopsNode, Map<String, Set<String>> unknownFields) {
 
     static final EmergencyOrders NONE = new EmergencyOrders(Map.of(), false, Map.of());
-
-    static final String GRPC_PORT = "gRPC_port";
 
     /** @throws IOException with the place and the cause of a mistake */
     static EmergencyOrders parse(byte[] content) throws IOException {
@@ -78,8 +77,8 @@ public record EmergencyOrders(
                 if (metadata != null && !(metadata instanceof Map) && !metadata.equals(List.of())) {
                     throw new IllegalArgumentException("its metadata is not an object, such as { \"zone\": \"a\" }");
                 }
-                if (grpcPorts(instance).size() > 1) {
-                    throw new IllegalArgumentException(GRPC_PORT + " appears twice in its metadata");
+                if (GrpcPort.valuesIn(instance.metadata()).size() > 1) {
+                    throw new IllegalArgumentException(GrpcPort.KEY + " appears twice in its metadata");
                 }
                 ServiceInstance twin =
                         instances.put(List.of(instance.instanceId(), instance.host(), instance.port()), instance);
@@ -98,15 +97,6 @@ public record EmergencyOrders(
         if (!instances.isEmpty()) {
             services.put(service, List.copyOf(instances.values()));
         }
-    }
-
-    /** The different values of {@link #GRPC_PORT}, the one key of metadata whose case does not matter. */
-    static List<String> grpcPorts(ServiceInstance instance) {
-        return instance.metadata().entrySet().stream()
-                .filter(entry -> entry.getKey().equalsIgnoreCase(GRPC_PORT))
-                .map(Map.Entry::getValue)
-                .distinct()
-                .toList();
     }
 
     /** What an instance said of itself when the file was copied would never change again. */

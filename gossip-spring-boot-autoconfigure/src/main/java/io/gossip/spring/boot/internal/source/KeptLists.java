@@ -13,6 +13,13 @@ import java.util.function.Consumer;
  */
 public final class KeptLists extends ListedSource {
 
+    private final boolean enabled;
+
+    /** @param enabled false for a remote caller: its node may stay alone for ever, and the lists would hide the export */
+    public KeptLists(boolean enabled) {
+        this.enabled = enabled;
+    }
+
     /** Keeps the lists of a node that is about to stop. Those of the emergency file are better, and stay. */
     public void keep(Catalog catalog) {
         edit(kept -> catalog.services().forEach(service -> kept.putIfAbsent(service, catalog.instances(service))));
@@ -33,6 +40,9 @@ public final class KeptLists extends ListedSource {
     }
 
     private synchronized void edit(Consumer<Map<String, List<ServiceInstance>>> change) {
+        if (!enabled) {
+            return;
+        }
         Map<String, List<ServiceInstance>> kept = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
         kept.putAll(lists());
         change.accept(kept);

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 class NodeSupervisorIT {
 
     private final BreakableNode faults = new BreakableNode();
-    private final KeptLists kept = new KeptLists();
+    private final KeptLists kept = new KeptLists(true);
     private Path file;
     private EmergencyFile emergency;
     private NodeSupervisor supervisor;

@@ -30,7 +30,7 @@ class EmergencyFileTest {
     private static final ServiceInstance BILLING =
             new ServiceInstance("10.0.0.7:8080", "billing", "10.0.0.7", 8080, false, Map.of(), "");
 
-    private final KeptLists kept = new KeptLists();
+    private final KeptLists kept = new KeptLists(true);
     private Path path;
     private EmergencyFile file;
 
