@@ -7,7 +7,7 @@ import io.gossip.spring.boot.GossipProperties;
 import io.gossip.spring.boot.discovery.CatalogView;
 import io.gossip.spring.boot.discovery.GossipServiceInstance;
 import io.gossip.spring.boot.internal.source.EmergencyFile;
-import io.gossip.spring.boot.internal.source.EmergencyOrders;
+import io.gossip.spring.boot.internal.source.EmergencyFileContent;
 import io.gossip.spring.boot.internal.source.InstanceSource;
 import io.gossip.spring.boot.internal.source.InstanceSource.Kind;
 import io.gossip.spring.boot.internal.source.InstanceSources;
@@ -139,7 +139,7 @@ final class ConfigServerLocator
 
     private static Servers beforeTheStart(String serviceId, Binder binder) {
         GossipProperties settings = GossipProperties.of(binder);
-        EmergencyOrders emergency = EmergencyFile.peek(settings.enabled() ? settings.emergencyFile() : null);
+        EmergencyFileContent emergency = EmergencyFile.peek(settings.enabled() ? settings.emergencyFile() : null);
         AtomicReference<String> whyNone =
                 new AtomicReference<>("the emergency file stops the node, and does not list it");
         Map<Kind, InstanceSource> sources = new EnumMap<>(Kind.class);

@@ -43,7 +43,7 @@ public final class EmergencyFile extends ListedSource {
     private final KeptLists kept;
     private final Set<String> calledByGrpc = new ConcurrentSkipListSet<>(String.CASE_INSENSITIVE_ORDER);
     private byte @Nullable [] followed;
-    private volatile EmergencyOrders orders = EmergencyOrders.NONE;
+    private volatile EmergencyFileContent inUse = EmergencyFileContent.NONE;
     private volatile @Nullable String status;
 
     /** @param name null if the application has no such file */
@@ -57,12 +57,12 @@ public final class EmergencyFile extends ListedSource {
     }
 
     /** What the file says now, for code that runs before there are beans. Logs nothing. */
-    public static EmergencyOrders peek(@Nullable String name) {
+    public static EmergencyFileContent peek(@Nullable String name) {
         try {
             byte[] content = name == null ? null : content(Path.of(name));
-            return content == null ? EmergencyOrders.NONE : EmergencyOrders.parse(content);
+            return content == null ? EmergencyFileContent.NONE : EmergencyFileContent.parse(content);
         } catch (IOException loggedOnceTheApplicationRuns) {
-            return EmergencyOrders.NONE;
+            return EmergencyFileContent.NONE;
         }
     }
 
@@ -71,7 +71,7 @@ public final class EmergencyFile extends ListedSource {
     }
 
     public boolean stopsNode() {
-        return orders.stopsNode();
+        return inUse.stopsNode();
     }
 
     /** Tells the operator what the file does; null while it does not exist. */
@@ -86,12 +86,12 @@ public final class EmergencyFile extends ListedSource {
 
     /** Follows the file as it is now. May block, and must not be called by two threads at once. */
     public void read() {
-        EmergencyOrders before = orders;
+        EmergencyFileContent before = inUse;
         String now;
         try {
             byte[] content = path == null ? null : content(path);
             if (!Arrays.equals(content, followed)) {
-                apply(content == null ? EmergencyOrders.NONE : EmergencyOrders.parse(content));
+                apply(content == null ? EmergencyFileContent.NONE : EmergencyFileContent.parse(content));
                 followed = content;
             }
             now = content == null ? null : path + " is in use: " + describe();
@@ -101,19 +101,19 @@ public final class EmergencyFile extends ListedSource {
         }
         if (now == null && status != null) {
             log.info("The emergency file {} is gone", path);
-        } else if (now != null && !(now.equals(status) && orders.equals(before))) {
+        } else if (now != null && !(now.equals(status) && inUse.equals(before))) {
             log.warn("The emergency file {}", now);
-            logChanges(before.services(), orders.services());
+            logChanges(before.services(), inUse.services());
         }
         status = now;
     }
 
-    private void apply(EmergencyOrders next) {
+    private void apply(EmergencyFileContent next) {
         if (next.stopsNode()) {
             kept.overwrite(next.services());
         }
         set(next.services());
-        orders = next; // last, so that the lists are in use before the node stops
+        inUse = next; // last, so that the lists are in use before the node stops
     }
 
     /** Returns null if there is no file. */
@@ -129,15 +129,15 @@ public final class EmergencyFile extends ListedSource {
     }
 
     private String describe() {
-        Map<String, List<ServiceInstance>> services = orders.services();
+        Map<String, List<ServiceInstance>> services = inUse.services();
         String named = services.entrySet().stream()
                 .map(list ->
                         Printable.of(list.getKey()) + " (" + list.getValue().size() + ")")
                 .collect(Collectors.joining(", "));
         StringBuilder text = new StringBuilder("it lists ")
                 .append(named.isEmpty() ? "no service" : named)
-                .append(orders.stopsNode() ? ", and it stops the node" : "");
-        orders.unknownFields()
+                .append(inUse.stopsNode() ? ", and it stops the node" : "");
+        inUse.unknownFields()
                 .forEach((field, where) -> text.append(
                         ". The unknown field '%s' is ignored in %s".formatted(field, String.join(", ", where))));
         for (String service : calledByGrpc) {

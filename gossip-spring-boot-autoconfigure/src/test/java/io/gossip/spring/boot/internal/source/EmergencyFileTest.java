@@ -276,7 +276,7 @@ class EmergencyFileTest {
 
         for (byte[] saved : List.of(("\uFEFF" + typed).getBytes(UTF_8), typed.getBytes(UTF_16))) {
             Files.write(path, saved);
-            EmergencyOrders orders = EmergencyFile.peek(path.toString());
+            EmergencyFileContent orders = EmergencyFile.peek(path.toString());
             assertThat(orders.services().get("BILLING")).containsExactly(BILLING);
             assertThat(orders.stopsNode()).isTrue();
         }

@@ -21,13 +21,13 @@ import java.util.TreeSet;
  * @param services the lists that are not empty, by names that ignore case
  * @param unknownFields the services in whose instances each unknown field appears; a later version may define it
  */
-public record EmergencyOrders(
+public record EmergencyFileContent(
         Map<String, List<ServiceInstance>> services, boolean stopsNode, Map<String, Set<String>> unknownFields) {
 
-    static final EmergencyOrders NONE = new EmergencyOrders(Map.of(), false, Map.of());
+    static final EmergencyFileContent NONE = new EmergencyFileContent(Map.of(), false, Map.of());
 
     /** @throws IOException with the place and the cause of a mistake */
-    static EmergencyOrders parse(byte[] content) throws IOException {
+    static EmergencyFileContent parse(byte[] content) throws IOException {
         Map<String, Object> root = ListedServices.parseTyped(content);
         String node =
                 String.valueOf(root.getOrDefault("node", "running")).strip().toLowerCase(Locale.ROOT);
@@ -35,12 +35,12 @@ public record EmergencyOrders(
             throw new IOException("its field node must be \"stopped\" or \"running\"");
         }
         root.remove("node");
-        EmergencyOrders orders = new EmergencyOrders(
+        EmergencyFileContent parsed = new EmergencyFileContent(
                 new TreeMap<>(String.CASE_INSENSITIVE_ORDER), node.equals("stopped"), new TreeMap<>());
         for (Map.Entry<String, Object> list : lists(root).entrySet()) {
-            orders.add(list.getKey(), list.getValue() instanceof List<?> many ? many : List.of(list.getValue()));
+            parsed.add(list.getKey(), list.getValue() instanceof List<?> many ? many : List.of(list.getValue()));
         }
-        return orders;
+        return parsed;
     }
 
     /** The agent's file has its lists in the field {@code services}, and {@code services --json} prints just them. */
@@ -72,7 +72,7 @@ public record EmergencyOrders(
                             .toList();
             try {
                 ServiceInstance instance = ListedServices.forCallers(
-                        ListedServices.instance(service, fields, 0, EmergencyOrders::withoutReports));
+                        ListedServices.instance(service, fields, 0, EmergencyFileContent::withoutReports));
                 Object metadata = fields == null ? null : fields.get("metadata");
                 if (metadata != null && !(metadata instanceof Map) && !metadata.equals(List.of())) {
                     throw new IllegalArgumentException("its metadata is not an object, such as { \"zone\": \"a\" }");
