@@ -47,6 +47,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 class AccidentsIT {
 
     private static final int HTTP = 8080;
+    private static final int GRPC = 9090;
     private static final int GOSSIP_PORT = 7946;
 
     /** As in {@code with-kubernetes}. */
@@ -174,6 +175,9 @@ class AccidentsIT {
             depot.script(steps.get(0));
             awaitHealth("emergencyFile");
             assertThat(caller.get(HTTP, "/hosts/work")).isEqualTo("[work]");
+            assertThat(depot.kubectl("get endpointslices -l kubernetes.io/service-name=work -o jsonpath={..port}"))
+                    .as("the ports to which the service in the file forwards")
+                    .contains(String.valueOf(HTTP), String.valueOf(GRPC));
             depot.script(definitions + steps.get(1));
             patiently().until(() -> members().stream().noneMatch(pod -> pod.listensOn(GOSSIP_PORT)));
         });
@@ -204,7 +208,7 @@ class AccidentsIT {
         Pod stranger = new Namespace("ingress").idlePod("stranger", "app=stranger,gossip=member");
         Pod neighbour = depot.idlePod("neighbour", "app=neighbour");
         Pod work = pods.get(0);
-        for (int port : List.of(HTTP, GOSSIP_PORT)) {
+        for (int port : List.of(HTTP, GRPC, GOSSIP_PORT)) {
             patiently().until(() -> caller.reaches(work, port));
             assertThat(stranger.reaches(work, port)).isFalse();
             assertThat(neighbour.reaches(work, port)).isFalse();
@@ -233,6 +237,7 @@ class AccidentsIT {
 
         depot.kubectl("apply -f " + MANIFESTS.resolve("egress.yaml"));
         patiently().until(() -> caller.reaches(work, GOSSIP_PORT) && caller.reaches(work, HTTP));
+        assertThat(caller.reaches(work, GRPC)).isTrue();
         assertThat(caller.reaches(stranger, HTTP)).isFalse();
 
         depot.kubectl("delete -f " + MANIFESTS.resolve("calls.yaml"));

@@ -298,6 +298,8 @@ class KubernetesIT {
                                     agents.get(1).ip()));
         });
         assertThat(agents.get(0).get(7980, "/actuator/gossip")).contains("\"label\":\"sample\"");
+        assertThat(shell("cat /proc/" + agents.get(0).pid() + "/cmdline")).contains("ExitOnOutOfMemoryError");
+        assertThat(shell("cat /proc/" + storefront.pid() + "/cmdline")).doesNotContain("ExitOnOutOfMemoryError");
         assertThat(shell("grep ^Uid /proc/" + storefront.pid() + "/status")).contains("10001");
         assertThat(shell("grep ' / ' /proc/" + storefront.pid() + "/mounts")).contains(" ro,");
 
