@@ -210,7 +210,8 @@
                                 <compilerArgs combine.children="append">
                                     <arg>${doclint}</arg>
                                     <!-- These are public only for other packages of ours, so Javadoc need not repeat their signatures. -->
-                                    <arg>-Xdoclint/package:-io.gossip.internal.*,-io.gossip.memberlist.internal,-io.gossip.memberlist.internal.*,-io.gossip.runtime.internal,-io.gossip.serf.internal,-io.gossip.serf.internal.*,-io.gossip.spring.boot.event.internal,-io.gossip.spring.boot.internal,-io.gossip.spring.boot.internal.*,-io.gossip.spring.boot.loadbalancer.internal,-io.gossip.spring.boot.loadbalancer.internal.*</arg>
+                                    <!-- The last two have records with many constructors. JavadocTest checks them instead. -->
+                                    <arg>-Xdoclint/package:-io.gossip.internal.*,-io.gossip.memberlist.internal,-io.gossip.memberlist.internal.*,-io.gossip.runtime.internal,-io.gossip.serf.internal,-io.gossip.serf.internal.*,-io.gossip.spring.boot.event.internal,-io.gossip.spring.boot.internal,-io.gossip.spring.boot.internal.*,-io.gossip.spring.boot.loadbalancer.internal,-io.gossip.spring.boot.loadbalancer.internal.*,-io.gossip.spring.boot,-io.gossip.spring.boot.actuate</arg>
                                 </compilerArgs>
                             </configuration>
                         </execution>

@@ -115,38 +115,7 @@ public record GossipProperties(
     /** Blanks, including the invisible characters in text copied from web pages, and quotes. */
     private static final Pattern AROUND = Pattern.compile("^[\\s\\p{Z}\\p{Cf}\"']+|[\\s\\p{Z}\\p{Cf}\"']+$");
 
-    /**
-     * Removes surrounding blanks and quotes.
-     *
-     * @param enabled see above
-     * @param nodeName see above
-     * @param bindAddress see above
-     * @param bindPort see above
-     * @param portFallback see above
-     * @param advertiseAddress see above
-     * @param advertisePort see above
-     * @param seeds see above
-     * @param snapshotFile see above
-     * @param profile see above
-     * @param zone see above
-     * @param label see above
-     * @param compression see above
-     * @param compressors see above
-     * @param encryption see above
-     * @param ssl see above
-     * @param tags see above
-     * @param leaveTimeout see above
-     * @param keepInstancesWhenCutOff see above
-     * @param expectedMembers see above
-     * @param registration see above
-     * @param loadbalancer see above
-     * @param failFast see above
-     * @param allowedNetworks see above
-     * @param acceptedLabel see above
-     * @param emergencyFile see above
-     * @param readyMembers see above
-     * @param remote see above
-     */
+    /** Removes surrounding blanks and quotes. */
     @ConstructorBinding
     public GossipProperties {
         nodeName = textOrNull(nodeName);
@@ -165,33 +134,8 @@ public record GossipProperties(
     }
 
     /**
-     * Settings of a node without an emergency file, whose readiness does not wait for the cluster. Kept for compatibility.
-     *
-     * @param enabled see above
-     * @param nodeName see above
-     * @param bindAddress see above
-     * @param bindPort see above
-     * @param portFallback see above
-     * @param advertiseAddress see above
-     * @param advertisePort see above
-     * @param seeds see above
-     * @param snapshotFile see above
-     * @param profile see above
-     * @param zone see above
-     * @param label see above
-     * @param compression see above
-     * @param compressors see above
-     * @param encryption see above
-     * @param ssl see above
-     * @param tags see above
-     * @param leaveTimeout see above
-     * @param keepInstancesWhenCutOff see above
-     * @param expectedMembers see above
-     * @param registration see above
-     * @param loadbalancer see above
-     * @param failFast see above
-     * @param allowedNetworks see above
-     * @param acceptedLabel see above
+     * Settings of a node without an emergency file, whose readiness does not wait for the cluster. Kept for
+     * compatibility.
      */
     public GossipProperties(
             boolean enabled,
@@ -250,34 +194,7 @@ public record GossipProperties(
                 new Remote(List.of(), null, null));
     }
 
-    /**
-     * Settings of a node that accepts no second label. Kept for compatibility.
-     *
-     * @param enabled see above
-     * @param nodeName see above
-     * @param bindAddress see above
-     * @param bindPort see above
-     * @param portFallback see above
-     * @param advertiseAddress see above
-     * @param advertisePort see above
-     * @param seeds see above
-     * @param snapshotFile see above
-     * @param profile see above
-     * @param zone see above
-     * @param label see above
-     * @param compression see above
-     * @param compressors see above
-     * @param encryption see above
-     * @param ssl see above
-     * @param tags see above
-     * @param leaveTimeout see above
-     * @param keepInstancesWhenCutOff see above
-     * @param expectedMembers see above
-     * @param registration see above
-     * @param loadbalancer see above
-     * @param failFast see above
-     * @param allowedNetworks see above
-     */
+    /** Settings of a node that accepts no second label. Kept for compatibility. */
     public GossipProperties(
             boolean enabled,
             @Nullable String nodeName,
@@ -331,32 +248,7 @@ public record GossipProperties(
                 null);
     }
 
-    /**
-     * Settings of a node that also starts if no seed answers, and allows any network. Kept for compatibility.
-     *
-     * @param enabled see above
-     * @param nodeName see above
-     * @param bindAddress see above
-     * @param bindPort see above
-     * @param portFallback see above
-     * @param advertiseAddress see above
-     * @param advertisePort see above
-     * @param seeds see above
-     * @param snapshotFile see above
-     * @param profile see above
-     * @param zone see above
-     * @param label see above
-     * @param compression see above
-     * @param compressors see above
-     * @param encryption see above
-     * @param ssl see above
-     * @param tags see above
-     * @param leaveTimeout see above
-     * @param keepInstancesWhenCutOff see above
-     * @param expectedMembers see above
-     * @param registration see above
-     * @param loadbalancer see above
-     */
+    /** Settings of a node that also starts if no seed answers, and allows any network. Kept for compatibility. */
     public GossipProperties(
             boolean enabled,
             @Nullable String nodeName,
@@ -407,26 +299,7 @@ public record GossipProperties(
                 null);
     }
 
-    /**
-     * Settings without those for calls, which have their defaults. Kept for compatibility.
-     *
-     * @param enabled see above
-     * @param nodeName see above
-     * @param bindAddress see above
-     * @param bindPort see above
-     * @param portFallback see above
-     * @param advertiseAddress see above
-     * @param advertisePort see above
-     * @param seeds see above
-     * @param profile see above
-     * @param zone see above
-     * @param label see above
-     * @param compression see above
-     * @param encryption see above
-     * @param tags see above
-     * @param leaveTimeout see above
-     * @param registration see above
-     */
+    /** Settings without those for calls, which have their defaults. Kept for compatibility. */
     public GossipProperties(
             boolean enabled,
             @Nullable String nodeName,
@@ -533,13 +406,7 @@ public record GossipProperties(
             @Nullable String password,
             @Nullable String sslBundle) {
 
-        /**
-         * Removes surrounding blanks and quotes. A password may begin or end with a quote, so it loses just a pair.
-         *
-         * @param urls see above
-         * @param password see above
-         * @param sslBundle see above
-         */
+        /** Removes surrounding blanks and quotes. A password may begin or end with a quote, so it loses just a pair. */
         public Remote {
             urls = texts(urls);
             password = password == null
@@ -575,14 +442,7 @@ public record GossipProperties(
             @DefaultValue("true") boolean verifyIncoming,
             @DefaultValue("true") boolean verifyOutgoing) {
 
-        /**
-         * Removes surrounding blanks and quotes.
-         *
-         * @param key see above
-         * @param keyringFile see above
-         * @param verifyIncoming see above
-         * @param verifyOutgoing see above
-         */
+        /** Removes surrounding blanks and quotes. */
         public Encryption {
             key = key == null ? null : text(key);
             keyringFile = keyringFile == null ? null : text(keyringFile);
@@ -611,13 +471,7 @@ public record GossipProperties(
             @DefaultValue("ignored") CertifiedNames names,
             @DefaultValue("false") boolean quic) {
 
-        /**
-         * Removes surrounding blanks and quotes.
-         *
-         * @param bundle see above
-         * @param names see above
-         * @param quic see above
-         */
+        /** Removes surrounding blanks and quotes. */
         public Ssl {
             bundle = bundle == null ? null : text(bundle);
         }
@@ -665,23 +519,7 @@ public record GossipProperties(
 
         private static final String READINESS = "readiness";
 
-        /**
-         * Removes surrounding blanks and quotes.
-         *
-         * @param enabled see above
-         * @param serviceName see above
-         * @param instanceId see above
-         * @param host see above
-         * @param port see above
-         * @param secure see above
-         * @param metadata see above
-         * @param drainDelay see above
-         * @param initialStatus see above
-         * @param health see above
-         * @param reportErrors see above
-         * @param warmUp see above
-         * @param hintedOnly see above
-         */
+        /** Removes surrounding blanks and quotes. */
         @ConstructorBinding
         public Registration {
             serviceName = textOrNull(serviceName);
@@ -694,19 +532,7 @@ public record GossipProperties(
             health = Objects.requireNonNullElse(textOrNull(health), READINESS);
         }
 
-        /**
-         * Settings with the defaults for what an instance reports about itself. Kept for compatibility.
-         *
-         * @param enabled see above
-         * @param serviceName see above
-         * @param instanceId see above
-         * @param host see above
-         * @param port see above
-         * @param secure see above
-         * @param metadata see above
-         * @param drainDelay see above
-         * @param initialStatus see above
-         */
+        /** Settings with the defaults for what an instance reports about itself. Kept for compatibility. */
         public Registration(
                 boolean enabled,
                 @Nullable String serviceName,
@@ -815,19 +641,7 @@ public record GossipProperties(
             @DefaultValue Map<String, String> keyHeaders,
             @DefaultValue Map<String, String> fallbacks) {
 
-        /**
-         * Creates the settings.
-         *
-         * @param avoidSuspected see above
-         * @param learnFromCalls see above
-         * @param retryRefused see above
-         * @param avoidSick see above
-         * @param useWeights see above
-         * @param avoidSickExcept see above
-         * @param zoneOverload see above
-         * @param keyHeaders see above
-         * @param fallbacks see above
-         */
+        /** Creates the settings. */
         @ConstructorBinding
         public Loadbalancer {
             avoidSickExcept = texts(avoidSickExcept);
@@ -843,14 +657,8 @@ public record GossipProperties(
         }
 
         /**
-         * Settings that prefer the own zone strictly, route no call by its key, and have no fallbacks. Kept for compatibility.
-         *
-         * @param avoidSuspected see above
-         * @param learnFromCalls see above
-         * @param retryRefused see above
-         * @param avoidSick see above
-         * @param useWeights see above
-         * @param avoidSickExcept see above
+         * Settings that prefer the own zone strictly, route no call by its key, and have no fallbacks. Kept for
+         * compatibility.
          */
         public Loadbalancer(
                 boolean avoidSuspected,
@@ -871,15 +679,7 @@ public record GossipProperties(
                     Map.of());
         }
 
-        /**
-         * Settings without exceptions for single services. Kept for compatibility.
-         *
-         * @param avoidSuspected see above
-         * @param learnFromCalls see above
-         * @param retryRefused see above
-         * @param avoidSick see above
-         * @param useWeights see above
-         */
+        /** Settings without exceptions for single services. Kept for compatibility. */
         public Loadbalancer(
                 boolean avoidSuspected,
                 boolean learnFromCalls,
@@ -889,13 +689,7 @@ public record GossipProperties(
             this(avoidSuspected, learnFromCalls, retryRefused, avoidSick, useWeights, List.of());
         }
 
-        /**
-         * Settings that avoid sick instances and ignore weights. Kept for compatibility.
-         *
-         * @param avoidSuspected see above
-         * @param learnFromCalls see above
-         * @param retryRefused see above
-         */
+        /** Settings that avoid sick instances and ignore weights. Kept for compatibility. */
         public Loadbalancer(boolean avoidSuspected, boolean learnFromCalls, boolean retryRefused) {
             this(avoidSuspected, learnFromCalls, retryRefused, true, false);
         }

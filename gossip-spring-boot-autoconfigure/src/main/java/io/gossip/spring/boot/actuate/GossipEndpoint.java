@@ -348,24 +348,7 @@ public final class GossipEndpoint {
             List<Warning> warnings,
             @Nullable String commit) {
 
-        /**
-         * A node whose commit is unknown.
-         *
-         * @param name see above
-         * @param state see above
-         * @param encrypted see above
-         * @param healthScore see above
-         * @param rejectedInputs see above
-         * @param probeFailureRate see above
-         * @param label see above
-         * @param keys see above
-         * @param tagBytes see above
-         * @param maxTagBytes see above
-         * @param queues see above
-         * @param isolated see above
-         * @param nameConflict see above
-         * @param warnings see above
-         */
+        /** A node whose commit is unknown. */
         public NodeDescriptor(
                 String name,
                 String state,
