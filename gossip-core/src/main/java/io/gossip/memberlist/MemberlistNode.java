@@ -431,7 +431,7 @@ public final class MemberlistNode {
         parts.relocation.stop();
         parts.reachability.stop();
         parts.membership.stop();
-        parts.application.close();
+        parts.invoker.close();
         parts.receiver.close();
         environment.transport().close(() -> {
             if (!closed) {
@@ -493,12 +493,12 @@ public final class MemberlistNode {
 
     /** Follows the members from now on. Must be called before the start, and at most once. */
     PublishedNodes publishNodes() {
-        return new PublishedNodes(parts.table, parts.application);
+        return new PublishedNodes(parts.table, parts.invoker);
     }
 
     /** Number of membership changes so far. */
     long changes() {
-        return parts.application.changes();
+        return parts.invoker.changes();
     }
 
     /**
@@ -539,7 +539,7 @@ public final class MemberlistNode {
                 parts.pendingAcks.size(),
                 parts.indirectPings.pending(),
                 parts.table.size(),
-                parts.application.unansweredQuestions(),
+                parts.invoker.unansweredQuestions(),
                 queued,
                 parts.streamServer.sessions(),
                 parts.streamServer.pushPulls(),

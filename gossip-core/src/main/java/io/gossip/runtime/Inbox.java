@@ -117,15 +117,15 @@ public final class Inbox {
         Duration whole = (limit.compareTo(Settings.FOREVER) < 0 ? limit : Settings.FOREVER).plus(shutdownLimit);
         onLoop(
                 () -> {
-                    long patienceNanos = whole.minus(shutdownLimit.dividedBy(LOOP_IS_SOONER_BY))
+                    long timeoutNanos = whole.minus(shutdownLimit.dividedBy(LOOP_IS_SOONER_BY))
                             .toNanos();
-                    Timer patience = loop.schedule(patienceNanos, () -> {
+                    Timer timeout = loop.schedule(timeoutNanos, () -> {
                         log.warn("The graceful shutdown takes too long; closing the node now");
                         shutdown(() -> {});
                         done.complete(null);
                     });
                     first.accept(() -> shutdown(() -> {
-                        patience.cancel();
+                        timeout.cancel();
                         done.complete(null);
                     }));
                 },

@@ -99,7 +99,7 @@ public final class SerfNode {
     private final AttachmentTracker attachments;
     private final LeaveCheck leaveCheck;
     private final CutOffCheck cutOffCheck;
-    private final SnapshotWriter recorder;
+    private final SnapshotWriter snapshotWriter;
     private final Coordinates coordinates;
     private final Subscriptions.Run listeners;
     private final Map<String, Timer> timers = new HashMap<>();
@@ -146,7 +146,7 @@ public final class SerfNode {
         MemberlistLayer layer = memberlist.layer();
         this.metrics = layer.metrics();
         this.broadcasts = new Broadcasts(config, layer);
-        this.recorder = new SnapshotWriter(file, outbox);
+        this.snapshotWriter = new SnapshotWriter(file, outbox);
         this.attachments = new AttachmentTracker(name, environment, layer, outbox::changed, attached);
 
         this.cutOffCheck = new CutOffCheck(config, loop, members, outbox);
@@ -184,8 +184,8 @@ public final class SerfNode {
                 config.queryBuffer(),
                 limiter,
                 this::acknowledge,
-                recorder.recording(this::receivedInternal),
-                recorder.recording(query -> received(query, questions)));
+                snapshotWriter.recording(this::receivedInternal),
+                snapshotWriter.recording(query -> received(query, questions)));
         this.pendingQueries = new PendingQueries(loop, metrics::answerRepeated);
         this.outgoingQueries =
                 new OutgoingQueries(config, members, random, layer, queries, broadcasts, pendingQueries, limiter);
@@ -426,7 +426,7 @@ public final class SerfNode {
 
     /** Must be called each time the members have been published. */
     void published() {
-        recorder.published(
+        snapshotWriter.published(
                 members, memberlist::lostMembers, memberlist.layer()::lostSince, clock.time() - 1, userEvents.past());
     }
 

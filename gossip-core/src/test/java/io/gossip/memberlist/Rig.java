@@ -12,11 +12,11 @@ import io.gossip.memberlist.internal.probe.IndirectPings;
 import io.gossip.memberlist.internal.probe.Probe;
 import io.gossip.memberlist.internal.receive.PacketReceiver;
 import io.gossip.memberlist.internal.receive.StreamServer;
-import io.gossip.memberlist.internal.report.BadInput;
+import io.gossip.memberlist.internal.report.BadInputReporter;
 import io.gossip.memberlist.internal.report.Warnings;
 import io.gossip.memberlist.internal.spread.Gossiper;
-import io.gossip.memberlist.internal.swim.Intake;
 import io.gossip.memberlist.internal.swim.LocalHealth;
+import io.gossip.memberlist.internal.swim.MemberMessageRouter;
 import io.gossip.memberlist.internal.swim.Membership;
 import io.gossip.memberlist.internal.swim.OwnState;
 import io.gossip.memberlist.internal.table.MemberEntry;
@@ -73,10 +73,10 @@ public final class Rig {
     public final PacketSender sender;
     public final Gossiper gossiper;
     public final BroadcastQueue news;
-    public final BadInput badInput;
+    public final BadInputReporter badInput;
     public final Membership membership;
     public final OwnState own;
-    public final Intake intake;
+    public final MemberMessageRouter router;
     public final StreamClient streamClient;
     public final Warnings warnings;
     public final PendingAcks pendingAcks;
@@ -126,7 +126,7 @@ public final class Rig {
         badInput = parts.badInput;
         membership = parts.membership;
         own = parts.own;
-        intake = parts.intake;
+        router = parts.router;
         streamClient = parts.streamClient;
         warnings = parts.warnings;
         pendingAcks = parts.pendingAcks;
@@ -156,7 +156,7 @@ public final class Rig {
     /** A member with incarnation 1, whose announcement has already been gossiped. */
     public Peer peer(String name) {
         Peer peer = stranger(name);
-        intake.alive(Say.alive(name, 1));
+        router.alive(Say.alive(name, 1));
         parts.reachability.stop(); // the first member starts this check
         forget();
         return peer;

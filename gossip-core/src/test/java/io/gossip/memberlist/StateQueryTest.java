@@ -23,8 +23,8 @@ class StateQueryTest {
     @Test
     void learnsTheMembersAndLeavesNoTrace() {
         seed.peers("b", "c", "d");
-        seed.intake.suspect(Say.suspect("b", 1, "c"));
-        seed.intake.dead(Say.dead("d", 1, "d"));
+        seed.router.suspect(Say.suspect("b", 1, "c"));
+        seed.router.dead(Say.dead("d", 1, "d"));
         seed.forget();
 
         assertThat(ask(everything -> false, "10.0.0.1:7946").join())

@@ -36,12 +36,12 @@ class UntrustedTextTest {
     void escapesNamesInRejectedMessages() {
         Rig rig = new Rig(settings ->
                 settings.allowedNetworks(List.of(Cidr.parse("10.0.0.0/24"))).maxMembers(2));
-        rig.intake.alive(alive(FORGED, 0));
-        rig.intake.alive(alive(FORGED, 1, new Versions(3, 2, 2, 0, 0, 0)));
-        rig.intake.alive(alive(FORGED, 1, Say.address("10.9.9.9", 1)));
-        rig.intake.alive(alive("c", 1));
-        rig.intake.alive(alive(FORGED, 1));
-        assertThat(log.messagesOf("BadInput")).hasSize(4).allMatch(line -> line.contains("'" + SHOWN + "'"));
+        rig.router.alive(alive(FORGED, 0));
+        rig.router.alive(alive(FORGED, 1, new Versions(3, 2, 2, 0, 0, 0)));
+        rig.router.alive(alive(FORGED, 1, Say.address("10.9.9.9", 1)));
+        rig.router.alive(alive("c", 1));
+        rig.router.alive(alive(FORGED, 1));
+        assertThat(log.messagesOf("BadInputReporter")).hasSize(4).allMatch(line -> line.contains("'" + SHOWN + "'"));
     }
 
     @Test
@@ -49,18 +49,21 @@ class UntrustedTextTest {
         Rig rig = new Rig();
         rig.application.refusal = new WireException(WireException.Reason.MALFORMED, FORGED);
         rig.stranger("b").tells(new User(Say.text("message")));
-        assertThat(log.messagesOf("BadInput")).singleElement().asString().contains(SHOWN);
+        assertThat(log.messagesOf("BadInputReporter"))
+                .singleElement()
+                .asString()
+                .contains(SHOWN);
     }
 
     @Test
     void escapesNamesOfConflictingSuspectedAndDeadMembers() {
         Rig rig = new Rig();
-        rig.intake.alive(alive(FORGED, 1));
-        rig.intake.alive(alive(FORGED, 2, Say.address("10.9.9.9", 1)));
-        rig.intake.suspect(suspect(FORGED, 1, FORGED));
+        rig.router.alive(alive(FORGED, 1));
+        rig.router.alive(alive(FORGED, 2, Say.address("10.9.9.9", 1)));
+        rig.router.suspect(suspect(FORGED, 1, FORGED));
         assertThat(log.messagesOf("NameClaims")).singleElement().asString().contains(SHOWN);
         assertThat(log.messagesOf("Membership")).singleElement().asString().contains(SHOWN);
-        rig.intake.alive(alive(FORGED, 2));
+        rig.router.alive(alive(FORGED, 2));
         rig.failureDetector.start(0);
         rig.antiEntropy.start(0);
         rig.advanceMillis(60_000);
@@ -74,7 +77,7 @@ class UntrustedTextTest {
     @Test
     void escapesNamesOfMembersThatPushPullCannotReach() {
         Rig rig = new Rig(settings -> settings.probeInterval(Duration.ZERO));
-        rig.intake.alive(alive(FORGED, 1));
+        rig.router.alive(alive(FORGED, 1));
         rig.antiEntropy.start(0);
         rig.advanceMillis(120_000);
         assertThat(log.messagesOf("AntiEntropy")).isNotEmpty().allMatch(line -> line.contains(SHOWN));

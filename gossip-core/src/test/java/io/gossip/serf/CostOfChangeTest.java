@@ -39,14 +39,14 @@ class CostOfChangeTest {
     private static long costOfRecording(int size, Path folder) {
         try (SnapshotFile file = SnapshotFile.open(folder.resolve("snapshot" + size), () -> 0)) {
             LifecycleRig rig = new LifecycleRig();
-            SnapshotWriter recorder = new SnapshotWriter(file, rig.outbox);
+            SnapshotWriter snapshotWriter = new SnapshotWriter(file, rig.outbox);
             for (int i = 0; i < size; i++) {
                 rig.join("n" + i);
             }
             int[] next = {size};
             long cost = Allocation.of(() -> {
                 rig.join("n" + next[0]++);
-                recorder.published(rig.members, List::of, Map::of, 0, 0);
+                snapshotWriter.published(rig.members, List::of, Map::of, 0, 0);
                 rig.settle();
             });
             assertThat(file.snapshot().members()).hasSize(next[0]);

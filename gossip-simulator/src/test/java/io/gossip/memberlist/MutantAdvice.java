@@ -4,7 +4,7 @@ import io.gossip.memberlist.internal.delegate.DelegateInvoker;
 import io.gossip.memberlist.internal.link.PacketSender;
 import io.gossip.memberlist.internal.link.PendingAcks;
 import io.gossip.memberlist.internal.probe.Probe;
-import io.gossip.memberlist.internal.swim.Intake;
+import io.gossip.memberlist.internal.swim.MemberMessageRouter;
 import io.gossip.memberlist.internal.swim.Membership;
 import io.gossip.memberlist.internal.table.MemberEntry;
 import io.gossip.memberlist.internal.table.MemberTable;
@@ -414,12 +414,12 @@ public final class MutantAdvice {
     public static final class Touchy {
         @Advice.OnMethodEnter
         static void enter(
-                @Advice.FieldValue("intake") Intake intake,
+                @Advice.FieldValue("router") MemberMessageRouter router,
                 @Advice.FieldValue("table") MemberTable table,
                 @Advice.FieldValue("source") InetSocketAddress source) {
             for (MemberEntry entry : table.entries()) {
                 if (entry.address().socketAddress().equals(source)) {
-                    intake.suspect(new Suspect(entry.incarnation(), entry.name, table.self().name));
+                    router.suspect(new Suspect(entry.incarnation(), entry.name, table.self().name));
                     return;
                 }
             }
@@ -466,8 +466,8 @@ public final class MutantAdvice {
     /** S33: answers no ping before the application has answered. */
     public static final class WaitingForTheApplication {
         @Advice.OnMethodEnter(skipOn = Advice.OnNonDefaultValue.class)
-        static boolean enter(@Advice.FieldValue("application") DelegateInvoker application) {
-            return application.unansweredQuestions() > 0;
+        static boolean enter(@Advice.FieldValue("invoker") DelegateInvoker invoker) {
+            return invoker.unansweredQuestions() > 0;
         }
     }
 
@@ -476,7 +476,7 @@ public final class MutantAdvice {
         @Advice.OnMethodExit
         static void exit(
                 @Advice.FieldValue("tools") Probe.Tools tools, @Advice.Return(readOnly = false) MemberEntry target) {
-            if (tools.application().unansweredQuestions() > 0) {
+            if (tools.invoker().unansweredQuestions() > 0) {
                 target = null;
             }
         }

@@ -110,7 +110,7 @@ class EndpointsReferenceTest {
         page.putAll("reason", Code.words(Cause.Reason.class));
         page.put("node-states", codes(Code.words(node.state().getDeclaringClass()), "or"));
         page.put("member-states", codes(Code.words(MemberStatus.class), "or"));
-        List<String> reasons = Code.words(Code.type("spring.boot.loadbalancer.internal.sickness.Reason")).stream()
+        List<String> reasons = Code.words(Code.type("spring.boot.loadbalancer.internal.sickness.MoveReason")).stream()
                 .filter(reason -> !reason.equals("zone"))
                 .toList();
         page.put("avoidance-reasons", codes(reasons, "or"));

@@ -67,7 +67,7 @@ public record LargeMetadata(Map<String, String> tags, Attachment attachment) {
         Map<String, String> rest = new TreeMap<>();
         all.forEach((key, value) -> (staysInTags(key, suffixes) ? tags : rest).put(key, value));
         WireOutput out = new WireOutput(1_024);
-        Texts.write(rest, new MsgpackWriter(out));
+        PageStrings.write(rest, new MsgpackWriter(out));
         if (out.length() > MAX_BYTES) {
             String longest = Collections.max(
                             rest.entrySet(),
@@ -113,7 +113,7 @@ public record LargeMetadata(Map<String, String> tags, Attachment attachment) {
 
     private static Map<String, String> decode(Page page) {
         try {
-            return Map.copyOf(Texts.readMap(new MsgpackReader(page.bytes().asBuffer())));
+            return Map.copyOf(PageStrings.readMap(new MsgpackReader(page.bytes().asBuffer())));
         } catch (WireException e) {
             page.reportMalformed("malformed metadata: " + e.getMessage());
             return Map.of();

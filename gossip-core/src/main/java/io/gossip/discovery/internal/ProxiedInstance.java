@@ -102,8 +102,8 @@ public record ProxiedInstance(
         out.writeBoolean(secure);
         out.writeString(status);
         out.writeSigned(version);
-        Texts.write(metadata, out);
-        Texts.write(notes, out);
+        PageStrings.write(metadata, out);
+        PageStrings.write(notes, out);
         return bytes.toBytes();
     }
 
@@ -114,16 +114,16 @@ public record ProxiedInstance(
             throw new WireException(WireException.Reason.MALFORMED, "an instance with " + fields + " fields");
         }
         ProxiedInstance instance = new ProxiedInstance(
-                Texts.read(in),
-                Texts.read(in),
-                Texts.read(in),
-                Texts.read(in),
+                PageStrings.read(in),
+                PageStrings.read(in),
+                PageStrings.read(in),
+                PageStrings.read(in),
                 (int) in.readUnsigned(Address.MAX_PORT),
                 in.readBoolean(),
-                Texts.read(in),
+                PageStrings.read(in),
                 in.readSigned(),
-                Texts.readMap(in),
-                Texts.readMap(in));
+                PageStrings.readMap(in),
+                PageStrings.readMap(in));
         for (int unknown = FIELDS; unknown < fields; unknown++) {
             in.skipValue();
         }

@@ -36,17 +36,17 @@ import io.gossip.memberlist.internal.proof.Proofs;
 import io.gossip.memberlist.internal.receive.PacketReceiver;
 import io.gossip.memberlist.internal.receive.SourceLimit;
 import io.gossip.memberlist.internal.receive.StreamServer;
-import io.gossip.memberlist.internal.report.BadInput;
+import io.gossip.memberlist.internal.report.BadInputReporter;
 import io.gossip.memberlist.internal.report.GuardedMetrics;
 import io.gossip.memberlist.internal.report.Warnings;
 import io.gossip.memberlist.internal.spread.DirectSender;
 import io.gossip.memberlist.internal.spread.Gossiper;
-import io.gossip.memberlist.internal.swim.Admission;
+import io.gossip.memberlist.internal.swim.AdmissionCheck;
 import io.gossip.memberlist.internal.swim.DeathConfirmation;
 import io.gossip.memberlist.internal.swim.HelperSelection;
-import io.gossip.memberlist.internal.swim.Intake;
 import io.gossip.memberlist.internal.swim.LivenessCheck;
 import io.gossip.memberlist.internal.swim.LocalHealth;
+import io.gossip.memberlist.internal.swim.MemberMessageRouter;
 import io.gossip.memberlist.internal.swim.Membership;
 import io.gossip.memberlist.internal.swim.NameClaims;
 import io.gossip.memberlist.internal.swim.OwnMeta;
@@ -85,10 +85,10 @@ public final class NodeParts implements Transport.Handler, MemberlistLayer {
 
     public final Address address;
     public final Warnings warnings;
-    public final BadInput badInput;
+    public final BadInputReporter badInput;
     public final MemberlistMetrics metrics;
     private final GuardedMetrics guardedMetrics;
-    public final DelegateInvoker application;
+    public final DelegateInvoker invoker;
     public final OwnMeta ownMeta;
     public final Proofs proofs;
     public final CertificateChains chains;
@@ -104,7 +104,7 @@ public final class NodeParts implements Transport.Handler, MemberlistLayer {
     public final AbsenceDetector absence;
     public final Membership membership;
     public final OwnState own;
-    public final Intake intake;
+    public final MemberMessageRouter router;
     public final Reachability reachability;
     public final Relocation relocation;
     public final StreamClient streamClient;
@@ -145,8 +145,8 @@ public final class NodeParts implements Transport.Handler, MemberlistLayer {
         this.guardedMetrics = new GuardedMetrics(reports, new LogLimiter(loop));
         this.metrics = guardedMetrics;
         this.warnings = new Warnings(loop);
-        this.badInput = new BadInput(warnings, new LogLimiter(loop), metrics);
-        this.application =
+        this.badInput = new BadInputReporter(warnings, new LogLimiter(loop), metrics);
+        this.invoker =
                 new DelegateInvoker(upper::delegates, watcher, this::changed, calls, config, loop, badInput, metrics);
         this.table = new MemberTable(config.name(), environment.random(), metrics);
         this.health = new LocalHealth(config.probing().awarenessMaxMultiplier(), metrics);
@@ -158,7 +158,7 @@ public final class NodeParts implements Transport.Handler, MemberlistLayer {
         this.chains = new CertificateChains(config, loop, table, this::streamClient);
         this.pages = new Pages(config, loop, table, this::streamClient, badInput, upper::keepsPages);
         this.proofs = new Proofs(config, environment.identities(), codec, table, chains, sender, validator, warnings);
-        this.ownMeta = new OwnMeta(config, address, application, sender, proofs);
+        this.ownMeta = new OwnMeta(config, address, invoker, sender, proofs);
         this.pendingAcks = new PendingAcks(environment.nonces());
         this.direct = new DirectSender(config, loop, table, sender, this::streamClient, proofs, this::keyIsNew);
         LogLimiter seldom = Probe.newLimiter(loop);
@@ -168,21 +168,11 @@ public final class NodeParts implements Transport.Handler, MemberlistLayer {
                 config, loop, table, helpers, pendingAcks, sender, this::streamClient, tcp, this::keyIsNew);
         this.reconciler = new StateReconciler(config, loop, table, livenessCheck);
         this.absence = new AbsenceDetector(config, loop, table, livenessCheck, news, this::exchange);
-        Admission admission = new Admission(application, table, config.name());
-        NameClaims claims = new NameClaims(config, loop, table, sender, livenessCheck, application, warnings);
+        AdmissionCheck admission = new AdmissionCheck(invoker, table, config.name());
+        NameClaims claims = new NameClaims(config, loop, table, sender, livenessCheck, invoker, warnings);
         DeathConfirmation deathConfirmation = new DeathConfirmation(config, table, health, pendingAcks, sender);
         this.membership = new Membership(
-                config,
-                loop,
-                table,
-                news,
-                application,
-                validator,
-                admission,
-                claims,
-                deathConfirmation,
-                proofs,
-                metrics);
+                config, loop, table, news, invoker, validator, admission, claims, deathConfirmation, proofs, metrics);
         this.own = new OwnState(
                 config,
                 table,
@@ -197,7 +187,7 @@ public final class NodeParts implements Transport.Handler, MemberlistLayer {
                 new LogLimiter(loop),
                 metrics,
                 announcedVersions(config.versions(), transport));
-        this.intake = new Intake(
+        this.router = new MemberMessageRouter(
                 config, table, membership, own, ports, proofs, admission, reconciler, claims, absence::isOutOfDate);
         this.packetKeys = certified
                 ? new PacketKeys(
@@ -215,7 +205,7 @@ public final class NodeParts implements Transport.Handler, MemberlistLayer {
                 loop,
                 table,
                 membership,
-                application,
+                invoker,
                 health,
                 pendingAcks,
                 helpers,
@@ -233,12 +223,12 @@ public final class NodeParts implements Transport.Handler, MemberlistLayer {
                 config,
                 loop,
                 table,
-                intake,
+                router,
                 own,
                 proofs,
                 reconciler,
                 absence,
-                application,
+                invoker,
                 streamClient,
                 metrics,
                 environment.random(),
@@ -269,7 +259,7 @@ public final class NodeParts implements Transport.Handler, MemberlistLayer {
                 table,
                 ports,
                 proofs,
-                intake,
+                router,
                 own,
                 pendingAcks,
                 indirectPings,
@@ -283,7 +273,7 @@ public final class NodeParts implements Transport.Handler, MemberlistLayer {
                 packetKeys,
                 sender,
                 new RefutationRepeater(config, loop, table, sender, proofs),
-                application,
+                invoker,
                 badInput,
                 metrics);
         this.streamServer = new StreamServer(
@@ -294,7 +284,7 @@ public final class NodeParts implements Transport.Handler, MemberlistLayer {
                 streams,
                 antiEntropy,
                 new ContentServer(chains::get, upper::page),
-                application,
+                invoker,
                 badInput,
                 metrics);
     }

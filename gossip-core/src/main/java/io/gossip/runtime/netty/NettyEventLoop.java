@@ -93,7 +93,7 @@ public final class NettyEventLoop implements EventLoop {
     }
 
     private int shortages() {
-        return loop instanceof LastingLoop lasting ? lasting.shortages.get() : 0;
+        return loop instanceof OomTolerantEventLoop lasting ? lasting.shortages.get() : 0;
     }
 
     @Override

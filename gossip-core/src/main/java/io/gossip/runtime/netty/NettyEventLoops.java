@@ -44,7 +44,7 @@ public final class NettyEventLoops implements AutoCloseable {
                             threads, new DaemonThreadFactory(name), NioIoHandler.newFactory(selectors)) {
                         @Override
                         protected IoEventLoop newChild(Executor executor, IoHandlerFactory handlers, Object... unused) {
-                            return new LastingLoop(this, executor, handlers);
+                            return new OomTolerantEventLoop(this, executor, handlers);
                         }
                     };
         } catch (NoClassDefFoundError | IncompatibleClassChangeError e) {

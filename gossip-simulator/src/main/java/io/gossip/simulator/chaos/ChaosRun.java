@@ -79,7 +79,7 @@ public record ChaosRun(long seed, int nodes, FaultScript script, ChaosSettings s
     public static ChaosRun drawnWithCatalogs(long seed, int most, Duration length) {
         RandomGenerator random = new Chance(seed).stream("catalogs");
         int nodes = random.nextInt(PAIRS) == 0 ? 2 : nodes(random, most);
-        FaultScript script = new Story(random, nodes, most, length).script();
+        FaultScript script = new StoryGenerator(random, nodes, most, length).script();
         boolean atOnce = script.faults().get(0).at().isZero();
         return new ChaosRun(seed, nodes, script, ChaosSettings.ofPods(script, atOnce));
     }

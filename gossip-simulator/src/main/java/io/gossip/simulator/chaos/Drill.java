@@ -228,13 +228,13 @@ public enum Drill {
         recovery.awaitApplications();
     }),
     /** All processes change their key one after another, while one announces new metadata and a new one joins. */
-    KEYS(2, recovery -> RollOuts.haveKeys(recovery, 1), recovery -> {
+    KEYS(2, recovery -> RolloutDrills.haveKeys(recovery, 1), recovery -> {
         int nodes = recovery.running().size();
         // Long enough to declare nodes dead whose packets cannot be read.
         Duration phase = recovery.budget()
                 .longestSuspicion()
                 .plus(recovery.pauseForRestart().multipliedBy(2));
-        Subscription watch = RollOuts.forbidFailures(recovery);
+        Subscription watch = RolloutDrills.forbidFailures(recovery);
         Subscription rotation = recovery.begin(new KeyRotation(phase.dividedBy(nodes)));
         recovery.advance(phase.dividedBy(2));
         recovery.one().updateMeta(Bytes.of(new byte[] {(byte) nodes}));
@@ -242,26 +242,26 @@ public enum Drill {
         recovery.startNewHost();
         recovery.advance(phase.multipliedBy(2));
         rotation.close();
-        RollOuts.requireOneKey(recovery);
+        RolloutDrills.requireOneKey(recovery);
         recovery.awaitAgreement(Liveness.L15, Budget::agreement);
         watch.close();
     }),
     /** All processes start to encrypt, in three rounds of restarts. */
-    ENCRYPTION(2, recovery -> RollOuts.fit(recovery) && RollOuts.haveKeys(recovery, 0), recovery -> {
-        RollOuts.run(recovery, RollOut.What.ENCRYPTION, 3, Budget::agreement);
-        RollOuts.requireOneKey(recovery);
+    ENCRYPTION(2, recovery -> RolloutDrills.fit(recovery) && RolloutDrills.haveKeys(recovery, 0), recovery -> {
+        RolloutDrills.run(recovery, RollOut.What.ENCRYPTION, 3, Budget::agreement);
+        RolloutDrills.requireOneKey(recovery);
     }),
     /** All processes change their label: until the last one has, there are two clusters that know nothing of each other. */
-    LABELS(2, RollOuts::fit, recovery -> {
+    LABELS(2, RolloutDrills::fit, recovery -> {
         // The first nodes with the new label have found no others, and try less and less often.
-        RollOuts.run(recovery, RollOut.What.LABEL, 1, Budget::merge);
+        RolloutDrills.run(recovery, RollOut.What.LABEL, 1, Budget::merge);
     }),
     /** All processes change their version, in two rounds of restarts. */
-    UPGRADE(2, RollOuts::fit, recovery -> RollOuts.run(recovery, RollOut.What.VERSION, 2, Budget::agreement)),
+    UPGRADE(2, RolloutDrills::fit, recovery -> RolloutDrills.run(recovery, RollOut.What.VERSION, 2, Budget::agreement)),
     /** A process is killed, and starts again as its own only seed before other nodes notice. It gets no earlier events. */
-    LONE_SEED(1, FirstSeconds::restartLoneSeed),
+    LONE_SEED(1, StartupDrills::restartLoneSeed),
     /** A new process sends a user event before it has joined. A member that joined after an earlier event must not take it for old. */
-    FIRST_EVENT(1, recovery -> recovery.simulation.hasSerf(), FirstSeconds::sendEventAtTheStart);
+    FIRST_EVENT(1, recovery -> recovery.simulation.hasSerf(), StartupDrills::sendEventAtTheStart);
 
     private final int otherNodes;
 

@@ -16,7 +16,7 @@ import java.util.Set;
  */
 public final class Shrinker {
 
-    private static final int FEWEST_NODES = 3;
+    private static final int MIN_NODES = 3;
     private static final Duration MIN_DURATION = Duration.ofMillis(10);
 
     private final int maxRuns;
@@ -105,8 +105,8 @@ public final class Shrinker {
 
         boolean removeNodes() {
             boolean better = false;
-            for (int less = nodes - FEWEST_NODES; less > 0; less /= 2) {
-                while (nodes - less >= FEWEST_NODES && take(nodes - less, faults)) {
+            for (int less = nodes - MIN_NODES; less > 0; less /= 2) {
+                while (nodes - less >= MIN_NODES && take(nodes - less, faults)) {
                     better = true;
                 }
             }

@@ -121,64 +121,64 @@ public final class Checker implements SimulationListener {
         if (life.pod().isPresent()) {
             return; // there is no looking into its node; see CatalogRules
         }
-        ObservedNode witness = history.begun(life);
+        ObservedNode process = history.begun(life);
         processRules.put(
-                witness,
+                process,
                 List.of(
-                        new CoverageCounter(witness, this),
-                        new StateRules(witness, this),
-                        new MemberRules(witness, this),
-                        new SuspicionRules(witness, this),
-                        new ProbeRules(witness, this),
-                        new GossipRules(witness, this),
-                        new ResourceRules(witness, this),
-                        new SerfRules(witness, this),
-                        new DeliveryRules(witness, this),
-                        new NonceRules(witness, this)));
+                        new CoverageCounter(process, this),
+                        new StateRules(process, this),
+                        new MemberRules(process, this),
+                        new SuspicionRules(process, this),
+                        new ProbeRules(process, this),
+                        new GossipRules(process, this),
+                        new ResourceRules(process, this),
+                        new SerfRules(process, this),
+                        new DeliveryRules(process, this),
+                        new NonceRules(process, this)));
         count(life.number() == 1 ? "process started" : "process started again");
     }
 
     @Override
     public void strangerBegun(Life stranger) {
-        NameHistory subject = history.subject(stranger.name());
-        if (subject != null) {
-            subject.impostor(Address.of(stranger.transport().localAddress()));
+        NameHistory nameHistory = history.nameHistory(stranger.name());
+        if (nameHistory != null) {
+            nameHistory.impostor(Address.of(stranger.transport().localAddress()));
             count("impostor");
         }
     }
 
     @Override
     public void ended(Life life) {
-        ObservedNode witness = history.witness(life);
-        if (witness != null) {
-            history.ended(witness);
-            processRules.remove(witness);
+        ObservedNode process = history.process(life);
+        if (process != null) {
+            history.ended(process);
+            processRules.remove(process);
             count("process ended");
         }
     }
 
     @Override
     public void event(Life observer, Kind kind, Node node) {
-        ObservedNode witness = history.witness(observer);
-        if (witness == null) {
+        ObservedNode process = history.process(observer);
+        if (process == null) {
             return;
         }
         ReportedChange change =
-                new ReportedChange(witness, kind, witness.beliefs().get(node.name()), node);
-        NameHistory subject = history.subject(node.name());
-        if (subject != null) {
-            subject.learn(change);
+                new ReportedChange(process, kind, process.beliefs().get(node.name()), node);
+        NameHistory nameHistory = history.nameHistory(node.name());
+        if (nameHistory != null) {
+            nameHistory.learn(change);
         }
-        rulesOf(witness).forEach(rules -> rules.changed(change));
-        witness.believe(change);
+        rulesOf(process).forEach(rules -> rules.changed(change));
+        process.believe(change);
     }
 
     @Override
     public void packetSent(Packet packet) {
         ObservedNode sender = history.at(packet.from());
         if (sender != null) {
-            ObservedPacket mail = sender.open(packet);
-            rulesOf(sender).forEach(rules -> rules.sent(mail));
+            ObservedPacket observed = sender.open(packet);
+            rulesOf(sender).forEach(rules -> rules.sent(observed));
         }
     }
 
@@ -200,30 +200,30 @@ public final class Checker implements SimulationListener {
 
     @Override
     public void stepped(Life life) {
-        ObservedNode witness = history.witness(life);
+        ObservedNode process = history.process(life);
         steps++;
-        if (witness == null) {
+        if (process == null) {
             return;
         }
-        Step step = witness.step();
-        if (step.after().knownNodes() < witness.beliefs().size()) {
-            forget(witness);
+        Step step = process.step();
+        if (step.after().knownNodes() < process.beliefs().size()) {
+            forget(process);
         }
-        rulesOf(witness).forEach(rules -> rules.stepped(step));
+        rulesOf(process).forEach(rules -> rules.stepped(step));
         unreadableInput = step.onlyUnreadableInput();
-        witness.clear();
+        process.clear();
         if (!violations.isEmpty()) {
             throw new ViolatedError(violations.get(0));
         }
     }
 
     /** No event reports that a node was removed from the table. */
-    private void forget(ObservedNode witness) {
-        for (Iterator<Belief> each = witness.beliefs().values().iterator(); each.hasNext(); ) {
+    private void forget(ObservedNode process) {
+        for (Iterator<Belief> each = process.beliefs().values().iterator(); each.hasNext(); ) {
             Belief belief = each.next();
-            if (witness.life().node().node(belief.node().name()) == null) {
+            if (process.life().node().node(belief.node().name()) == null) {
                 each.remove();
-                rulesOf(witness).forEach(rules -> rules.forgotten(belief));
+                rulesOf(process).forEach(rules -> rules.forgotten(belief));
             }
         }
     }
@@ -233,7 +233,7 @@ public final class Checker implements SimulationListener {
         count("fault " + fault.getClass().getSimpleName());
     }
 
-    private List<Rules> rulesOf(ObservedNode witness) {
-        return processRules.getOrDefault(witness, List.of());
+    private List<Rules> rulesOf(ObservedNode process) {
+        return processRules.getOrDefault(process, List.of());
     }
 }

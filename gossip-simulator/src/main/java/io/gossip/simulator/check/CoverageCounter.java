@@ -19,8 +19,8 @@ final class CoverageCounter extends Rules {
     /** The names under which messages are counted. */
     private final Map<Class<?>, String> messages = new HashMap<>();
 
-    CoverageCounter(ObservedNode witness, Checker checker) {
-        super(witness, checker);
+    CoverageCounter(ObservedNode process, Checker checker) {
+        super(process, checker);
     }
 
     @Override
@@ -35,7 +35,7 @@ final class CoverageCounter extends Rules {
             count("edge " + (before == null ? "UNKNOWN" : before.node().state()) + " " + after);
         }
         countIf(change.kind() == Kind.REFUSED, "host refuses");
-        countIf(after == NodeState.DEAD && !witness.hearsOfDeath(change.after().name()), "suspicion ran out");
+        countIf(after == NodeState.DEAD && !process.hearsOfDeath(change.after().name()), "suspicion ran out");
     }
 
     @Override
@@ -44,19 +44,19 @@ final class CoverageCounter extends Rules {
     }
 
     @Override
-    void sent(ObservedPacket mail) {
-        countIf(mail.messages().size() == Compound.MAX_PARTS, "packet with 255 messages");
-        countIf(mail.packet().bytes().length >= config().gossip().packetSize(), "full packet");
-        for (Message message : mail.messages()) {
+    void sent(ObservedPacket packet) {
+        countIf(packet.messages().size() == Compound.MAX_PARTS, "packet with 255 messages");
+        countIf(packet.raw().bytes().length >= config().gossip().packetSize(), "full packet");
+        for (Message message : packet.messages()) {
             count(messages.computeIfAbsent(message.getClass(), type -> "message " + type.getSimpleName()));
         }
     }
 
     @Override
     void stepped(Step step) {
-        for (ObservedPacket mail : step.received()) {
-            countIf(mail.messages().size() == Compound.MAX_PARTS, "255 messages read");
-            countIf(mail.rejected() > 0, "unreadable packet");
+        for (ObservedPacket packet : step.received()) {
+            countIf(packet.messages().size() == Compound.MAX_PARTS, "255 messages read");
+            countIf(packet.rejected() > 0, "unreadable packet");
         }
         Inspection before = step.before();
         Inspection after = step.after();
@@ -68,13 +68,13 @@ final class CoverageCounter extends Rules {
                 "application overloaded");
         countIf(
                 after.queuedBroadcasts() > before.queuedBroadcasts()
-                        && witness.life().waitingBroadcasts() == UserBroadcasts.MAX_WAITING,
+                        && process.life().waitingBroadcasts() == UserBroadcasts.MAX_WAITING,
                 "no room for a broadcast");
         countIf(
-                after.knownNodes() == config().admission().maxMembers() && witness.hears(this::announcesUnknownNode),
+                after.knownNodes() == config().admission().maxMembers() && process.hears(this::announcesUnknownNode),
                 "no room for a node");
         countIf(
-                witness.life().application().stream()
+                process.life().application().stream()
                         .anyMatch(application -> application.dispatcher().waiting() > MANY_TASKS),
                 "many tasks for an application");
         countIf(
@@ -84,7 +84,7 @@ final class CoverageCounter extends Rules {
     }
 
     private boolean announcesUnknownNode(Message message) {
-        return message instanceof Alive alive && !witness.beliefs().containsKey(alive.node());
+        return message instanceof Alive alive && !process.beliefs().containsKey(alive.node());
     }
 
     private void countIf(boolean happened, String what) {

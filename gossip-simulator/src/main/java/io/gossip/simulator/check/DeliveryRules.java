@@ -29,10 +29,10 @@ final class DeliveryRules extends Rules {
 
     /** Including those that were delivered to earlier processes with the same snapshot file. */
     private final Set<UserEvent> delivered =
-            witness.life().hasSnapshot() ? history().deliveredTo(witness.name()) : new HashSet<>();
+            process.life().hasSnapshot() ? history().deliveredTo(process.name()) : new HashSet<>();
 
-    private final Lateness lateEnd = new Lateness(witness, Lateness::working);
-    private final Lateness lateChanges = new Lateness(witness, Lateness::working);
+    private final Lateness lateEnd = new Lateness(process, Lateness::working);
+    private final Lateness lateChanges = new Lateness(process, Lateness::working);
     private int handledEvents;
 
     /** By name, the last change of each member that was reported and not removed. */
@@ -45,23 +45,23 @@ final class DeliveryRules extends Rules {
 
     private long newest;
 
-    DeliveryRules(ObservedNode witness, Checker checker) {
-        super(witness, checker);
-        witness.life().serf().ifPresent(serf -> serf.subscribe(PERIODS, this::reported));
+    DeliveryRules(ObservedNode process, Checker checker) {
+        super(process, checker);
+        process.life().serf().ifPresent(serf -> serf.subscribe(PERIODS, this::reported));
     }
 
     @Override
     void stepped(Step step) {
-        SerfNode serf = witness.life().serf().orElse(null);
+        SerfNode serf = process.life().serf().orElse(null);
         if (serf == null) {
             return;
         }
-        List<UserEvent> events = witness.life().userEvents();
+        List<UserEvent> events = process.life().userEvents();
         while (handledEvents < events.size()) {
             delivered(events.get(handledEvents++), (long) LONGER * serf.config().eventBuffer());
         }
         reportsMembers(step);
-        queriesEnd(serf, witness.life().openQueries());
+        queriesEnd(serf, process.life().openQueries());
     }
 
     private void reportsMembers(Step step) {
@@ -103,7 +103,7 @@ final class DeliveryRules extends Rules {
     }
 
     private Set<String> members() {
-        return witness.beliefs().values().stream()
+        return process.beliefs().values().stream()
                 .filter(Belief::isMember)
                 .map(belief -> belief.node().name())
                 .collect(Collectors.toSet());
@@ -123,11 +123,11 @@ final class DeliveryRules extends Rules {
 
     private void queriesEnd(SerfNode serf, List<Long> open) {
         long next = open.stream().mapToLong(deadline -> deadline).min().orElse(Long.MAX_VALUE);
-        if (nextEnd <= witness.now() && nextEnd < next) {
+        if (nextEnd <= process.now() && nextEnd < next) {
             count("met " + Liveness.L11 + " it ends");
         }
         nextEnd = next;
-        if (lateEnd.of("query", next < witness.now() - TOLERANCE) > TOLERANCE) {
+        if (lateEnd.of("query", next < process.now() - TOLERANCE) > TOLERANCE) {
             violated(Liveness.L11, "a query has no result after its timeout");
         }
         if (serf.openQueries() > open.size() + VOTES) {

@@ -29,8 +29,8 @@ final class DirectMessages {
     private static final long ROUNDING = 1_000_000;
     private static final int SMALL_CLUSTER = 16;
 
-    private final ObservedNode witness;
-    private final Function<String, @Nullable NameHistory> subjects;
+    private final ObservedNode process;
+    private final Function<String, @Nullable NameHistory> nameHistories;
     private final Consumer<String> coverage;
 
     /** The packets read in this step that were answered already, by a correction or an objection. */
@@ -47,12 +47,13 @@ final class DirectMessages {
     /** The last death after which the process told another node with the same name, by name. */
     private final Map<String, Belief> succeeded = new HashMap<>();
 
-    private final Map<Told, Integer> ownNews = new HashMap<>();
+    private final Map<Told, Integer> ownAnnouncements = new HashMap<>();
     private final Map<Told, Integer> shortcuts = new HashMap<>();
 
-    DirectMessages(ObservedNode witness, Function<String, @Nullable NameHistory> subjects, Consumer<String> coverage) {
-        this.witness = witness;
-        this.subjects = subjects;
+    DirectMessages(
+            ObservedNode process, Function<String, @Nullable NameHistory> nameHistories, Consumer<String> coverage) {
+        this.process = process;
+        this.nameHistories = nameHistories;
         this.coverage = coverage;
     }
 
@@ -71,62 +72,62 @@ final class DirectMessages {
                         told.news instanceof Suspect suspect && suspect.node().equals(name));
     }
 
-    boolean contains(ObservedPacket mail, Message message) {
-        List<Message> messages = mail.messages();
+    boolean contains(ObservedPacket packet, Message message) {
+        List<Message> messages = packet.messages();
         Message first = messages.get(0);
         if (messages.size() == 2 && first instanceof Ping ping) {
             // Lifeguard's buddy system: each ping to a suspect carries the suspicion.
             return message instanceof Suspect suspicion && ping.node().equals(suspicion.node());
         } else if (messages.size() == 2 && first instanceof Suspect question && messages.get(1) instanceof Ping ping) {
-            return mail.isLate() || isLastQuestion(question, ping.node().equals(question.node()));
+            return packet.isLate() || isLastQuestion(question, ping.node().equals(question.node()));
         } else if (messages.size() == 1 && first instanceof Alive answer) {
-            return mail.isLate()
-                    || isCorrection(mail, answer)
-                    || greetsSuccessor(mail, answer)
-                    || isDisputed(mail, answer)
-                    || isOwnNews(mail, answer.node(), answer)
-                    || isShortcut(mail, answer.node(), answer);
+            return packet.isLate()
+                    || isCorrection(packet, answer)
+                    || greetsSuccessor(packet, answer)
+                    || isDisputed(packet, answer)
+                    || isOwnAnnouncement(packet, answer.node(), answer)
+                    || isShortcut(packet, answer.node(), answer);
         } else if (messages.size() == 1 && first instanceof Dead leave && leave.isLeave()) {
-            return isOwnNews(mail, leave.node(), leave);
+            return isOwnAnnouncement(packet, leave.node(), leave);
         }
         return messages.size() == 1
                 && first instanceof Suspect suspicion
-                && (tellsClaimant(mail, suspicion)
-                        || isObjection(mail, suspicion)
-                        || isShortcut(mail, suspicion.from(), suspicion));
+                && (tellsClaimant(packet, suspicion)
+                        || isObjection(packet, suspicion)
+                        || isShortcut(packet, suspicion.from(), suspicion));
     }
 
     /** A node that has just answered to the name of a member, at another address, is told what it must refute. */
-    private boolean tellsClaimant(ObservedPacket mail, Suspect objection) {
-        Belief owner = witness.beliefs().get(objection.node());
-        Inspection before = witness.last();
-        return objection.from().equals(witness.name())
+    private boolean tellsClaimant(ObservedPacket packet, Suspect objection) {
+        Belief owner = process.beliefs().get(objection.node());
+        Inspection before = process.last();
+        return objection.from().equals(process.name())
                 && owner != null
-                && !owner.node().address().socketAddress().equals(mail.packet().to())
+                && !owner.node().address().socketAddress().equals(packet.raw().to())
                 && before != null
                 && before.probesOutOfTurn().stream()
                         .anyMatch(ping -> ping.node().equals(objection.node()) && hasEnded(ping))
-                && isFirstInStep(mail, objection);
+                && isFirstInStep(packet, objection);
     }
 
     private boolean hasEnded(Inspection.OpenProbe ping) {
-        return witness.life().node().inspect().probes().stream().noneMatch(open -> open.sequence() == ping.sequence());
+        return process.life().node().inspect().probes().stream().noneMatch(open -> open.sequence() == ping.sequence());
     }
 
-    private boolean isFirstInStep(ObservedPacket mail, Message message) {
-        return settled.add(new Told(mail.packet().to(), message));
+    private boolean isFirstInStep(ObservedPacket packet, Message message) {
+        return settled.add(new Told(packet.raw().to(), message));
     }
 
     /** A process announces itself to a node to which it has just given the name of another. */
-    private boolean greetsSuccessor(ObservedPacket mail, Alive own) {
-        return own.node().equals(witness.name())
-                && witness.changes().stream()
+    private boolean greetsSuccessor(ObservedPacket packet, Alive own) {
+        return own.node().equals(process.name())
+                && process.changes().stream()
                         .anyMatch(change -> change.isTakeOver()
                                 && change.after()
                                         .address()
                                         .socketAddress()
-                                        .equals(mail.packet().to()))
-                && isFirstInStep(mail, own)
+                                        .equals(packet.raw().to()))
+                && isFirstInStep(packet, own)
                 && counted("announcement sent to a successor");
     }
 
@@ -135,49 +136,51 @@ final class DirectMessages {
      * differs. States travel over streams, whose content the checker does not see, so the true bound that it can check is once for each
      * step.
      */
-    private boolean isDisputed(ObservedPacket mail, Alive known) {
-        NameHistory subject = subjects.apply(known.node());
-        return known.address().socketAddress().equals(mail.packet().to())
-                && subject != null
-                && subject.usedTwice(known.incarnation())
-                && isFirstInStep(mail, known);
+    private boolean isDisputed(ObservedPacket packet, Alive known) {
+        NameHistory nameHistory = nameHistories.apply(known.node());
+        return known.address().socketAddress().equals(packet.raw().to())
+                && nameHistory != null
+                && nameHistory.usedTwice(known.incarnation())
+                && isFirstInStep(packet, known);
     }
 
     /** In a large cluster, a process sends each of its own suspicions and refutations once to each member. */
-    private boolean isShortcut(ObservedPacket mail, String author, Message message) {
-        return author.equals(witness.name())
-                && witness.life().node().inspect().knownNodes() > SMALL_CLUSTER
-                && isFirst(shortcuts, mail, message)
+    private boolean isShortcut(ObservedPacket packet, String author, Message message) {
+        return author.equals(process.name())
+                && process.life().node().inspect().knownNodes() > SMALL_CLUSTER
+                && isFirst(shortcuts, packet, message)
                 && counted("suspicion or refutation sent to all");
     }
 
     /**
      * A process with Serf sends each of its own announcements, and that it has left, once to each member.
      */
-    private boolean isOwnNews(ObservedPacket mail, String node, Message message) {
-        return node.equals(witness.name()) && witness.life().serf().isPresent() && isFirst(ownNews, mail, message);
+    private boolean isOwnAnnouncement(ObservedPacket packet, String node, Message message) {
+        return node.equals(process.name())
+                && process.life().serf().isPresent()
+                && isFirst(ownAnnouncements, packet, message);
     }
 
     /** A crashed member and its successor may have the same address. */
-    private boolean isFirst(Map<Told, Integer> told, ObservedPacket mail, Message message) {
-        InetSocketAddress receiver = mail.packet().to();
+    private boolean isFirst(Map<Told, Integer> told, ObservedPacket packet, Message message) {
+        InetSocketAddress receiver = packet.raw().to();
         int times = told.merge(new Told(receiver, message), 1, Integer::sum);
         return times == 1 || times <= membersAt(receiver);
     }
 
     private long membersAt(InetSocketAddress address) {
-        return witness.life().node().members().stream()
+        return process.life().node().members().stream()
                 .filter(member -> member.address().socketAddress().equals(address))
                 .count();
     }
 
     /** Before it declares a suspect dead, a process asks it and another node at most once, when there is just enough time for an answer. */
     private boolean isLastQuestion(Suspect question, boolean toSuspect) {
-        long notice = witness.life().config().probing().timeout().toNanos() + ROUNDING;
-        for (RunningSuspicion suspicion : witness.life().node().inspect().suspicions()) {
+        long notice = process.life().config().probing().timeout().toNanos() + ROUNDING;
+        for (RunningSuspicion suspicion : process.life().node().inspect().suspicions()) {
             if (suspicion.node().equals(question.node())) {
                 Long end = suspicion.startedAtNanos() + suspicion.timeoutNanos();
-                return witness.now() >= end - notice
+                return process.now() >= end - notice
                         && !end.equals(asked.put(new Question(question.node(), toSuspect), end))
                         && counted("asked before declaring a member dead");
             }
@@ -189,15 +192,14 @@ final class DirectMessages {
      * A node that is accused although it has refuted corrects its accuser. A node that is asked about another one, and accuses that of
      * what it has refuted, is corrected by the one it asks. Both happen at once, and once for each packet.
      */
-    private boolean isCorrection(ObservedPacket mail, Alive answer) {
-        Node known = witness.life().node().node(answer.node());
+    private boolean isCorrection(ObservedPacket packet, Alive answer) {
+        Node known = process.life().node().node(answer.node());
         if (known == null || known.state() != NodeState.ALIVE || known.incarnation() != answer.incarnation()) {
             return false;
         }
-        boolean own = answer.node().equals(witness.name());
-        for (ObservedPacket read : witness.received()) {
-            if (read.packet().from().equals(mail.packet().to())
-                    && ((own && accuses(read, answer)) || asks(read, answer))) {
+        boolean own = answer.node().equals(process.name());
+        for (ObservedPacket read : process.received()) {
+            if (read.raw().from().equals(packet.raw().to()) && ((own && accuses(read, answer)) || asks(read, answer))) {
                 counted(own ? "refutation sent to the accuser" : "correction sent");
                 return corrected.add(read);
             }
@@ -237,31 +239,31 @@ final class DirectMessages {
     }
 
     private boolean isFrom(String sender, ObservedPacket read) {
-        Belief known = witness.beliefs().get(sender);
+        Belief known = process.beliefs().get(sender);
         return known != null
-                && known.node().address().socketAddress().equals(read.packet().from());
+                && known.node().address().socketAddress().equals(read.raw().from());
     }
 
     /** A node that is gone, but sends or wants its name back, is told what it must refute. */
-    private boolean isObjection(ObservedPacket mail, Suspect objection) {
-        Belief gone = witness.beliefs().get(objection.node());
-        boolean own = objection.from().equals(witness.name());
-        if (own && mail.isLate()) {
+    private boolean isObjection(ObservedPacket packet, Suspect objection) {
+        Belief gone = process.beliefs().get(objection.node());
+        boolean own = objection.from().equals(process.name());
+        if (own && packet.isLate()) {
             return true;
         }
         if (gone == null || gone.isMember()) {
             return false;
         }
-        return gone.node().address().socketAddress().equals(mail.packet().to())
+        return gone.node().address().socketAddress().equals(packet.raw().to())
                 ? own && answersAnnouncement(gone, objection)
-                : tellsSuccessor(gone, mail);
+                : tellsSuccessor(gone, packet);
     }
 
     /** The node announces itself with an old incarnation, and has just started or gets no gossip any more: once for each packet. */
     private boolean answersAnnouncement(Belief gone, Suspect objection) {
         // Older packets of a node that died recently may still arrive; only nodes that have just started announce 1.
         long latest = getsGossip(gone) ? 1 : objection.incarnation();
-        for (ObservedPacket read : witness.received()) {
+        for (ObservedPacket read : process.received()) {
             if (read.messages().stream().anyMatch(message -> announces(message, gone.node(), latest))) {
                 counted("objection sent");
                 return objectedTo.add(read);
@@ -279,18 +281,18 @@ final class DirectMessages {
 
     /** Nodes gossip to members and to the recently dead, which may be alive; never to those that left. */
     private boolean getsGossip(Belief gone) {
-        long toTheDead = witness.life().config().gossip().toTheDead().toNanos();
-        return gone.node().state() == NodeState.DEAD && witness.now() - gone.sinceNanos() <= toTheDead;
+        long toTheDead = process.life().config().gossip().toTheDead().toNanos();
+        return gone.node().state() == NodeState.DEAD && process.now() - gone.sinceNanos() <= toTheDead;
     }
 
     /** A node at another address wants the name of a dead one: it is told once, at the moment when the name becomes free. */
-    private boolean tellsSuccessor(Belief gone, ObservedPacket mail) {
-        long reclaim = witness.life().config().admission().deadNodeReclaim().toNanos();
-        long since = witness.now() - gone.sinceNanos();
+    private boolean tellsSuccessor(Belief gone, ObservedPacket packet) {
+        long reclaim = process.life().config().admission().deadNodeReclaim().toNanos();
+        long since = process.now() - gone.sinceNanos();
         return gone.node().state() == NodeState.DEAD
                 && reclaim > 0
                 && since > reclaim
-                && (since <= reclaim + ROUNDING || mail.isLate())
+                && (since <= reclaim + ROUNDING || packet.isLate())
                 && !gone.equals(succeeded.put(gone.node().name(), gone))
                 && counted("objection sent to a successor");
     }

@@ -30,7 +30,7 @@ final class GossipRules extends Rules {
 
     private final Map<String, Topic> topics = new HashMap<>();
     private final DirectMessages direct =
-            new DirectMessages(witness, name -> history().subject(name), this::count);
+            new DirectMessages(process, name -> history().nameHistory(name), this::count);
 
     /** Broadcasts of the application may be equal, so all that wait at the same time are counted together. */
     private long broadcastsBefore;
@@ -41,25 +41,25 @@ final class GossipRules extends Rules {
     /** The most nodes the process has known since it could not send: packets filled then are sent later. */
     private int nodesWhileBlocked;
 
-    GossipRules(ObservedNode witness, Checker checker) {
-        super(witness, checker);
+    GossipRules(ObservedNode process, Checker checker) {
+        super(process, checker);
     }
 
     @Override
-    void sent(ObservedPacket mail) {
-        int bytes = mail.packet().bytes().length;
+    void sent(ObservedPacket packet) {
+        int bytes = packet.raw().bytes().length;
         int max = config().gossip().packetSize();
         if (bytes > max) {
-            violated(Safety.S15, "one has " + bytes + " bytes instead of up to " + max + ": " + mail.messages());
+            violated(Safety.S15, "one has " + bytes + " bytes instead of up to " + max + ": " + packet.messages());
         }
-        for (Message message : mail.messages()) {
+        for (Message message : packet.messages()) {
             String topic = topic(message);
             // Broadcasts that Serf nodes pass on for each other are not counted.
-            if (message instanceof User && witness.life().serf().isEmpty()) {
-                countBroadcast(mail);
-            } else if (topic != null && !direct.contains(mail, message)) {
-                accusesOnlyMembers(mail, message);
-                countNews(mail, topics.computeIfAbsent(topic, name -> new Topic()), message);
+            if (message instanceof User && process.life().serf().isEmpty()) {
+                countBroadcast(packet);
+            } else if (topic != null && !direct.contains(packet, message)) {
+                accusesOnlyMembers(packet, message);
+                countNews(packet, topics.computeIfAbsent(topic, name -> new Topic()), message);
             }
         }
     }
@@ -74,18 +74,18 @@ final class GossipRules extends Rules {
     }
 
     /** The news that a node is gone replaces all suspicions. */
-    private void accusesOnlyMembers(ObservedPacket mail, Message message) {
-        if (message instanceof Suspect suspicion && !suspicion.refused() && !mail.isLate()) {
-            Belief belief = witness.beliefs().get(suspicion.node());
+    private void accusesOnlyMembers(ObservedPacket packet, Message message) {
+        if (message instanceof Suspect suspicion && !suspicion.refused() && !packet.isLate()) {
+            Belief belief = process.beliefs().get(suspicion.node());
             if (belief != null && !belief.isMember()) {
                 violated(
                         Safety.S16,
-                        "it sends " + suspicion + " to " + mail.packet().to() + ", and sees " + belief);
+                        "it sends " + suspicion + " to " + packet.raw().to() + ", and sees " + belief);
             }
         }
     }
 
-    private void countNews(ObservedPacket mail, Topic topic, Message message) {
+    private void countNews(ObservedPacket packet, Topic topic, Message message) {
         if (!message.equals(topic.current)) {
             if (topic.replaced.contains(message)) {
                 violated(Safety.S16, "it sends " + message + " after " + topic.current);
@@ -100,22 +100,22 @@ final class GossipRules extends Rules {
             violated(Safety.S16, "it sends " + message + " more than " + topic.limit + " times");
         }
         topic.sent++;
-        topic.limit = limit(mail);
+        topic.limit = limit(packet);
     }
 
-    private void countBroadcast(ObservedPacket mail) {
-        broadcastLimit = Math.max(broadcastLimit, limit(mail));
-        long max = (witness.life().broadcasts() - broadcastsBefore) * broadcastLimit;
+    private void countBroadcast(ObservedPacket packet) {
+        broadcastLimit = Math.max(broadcastLimit, limit(packet));
+        long max = (process.life().broadcasts() - broadcastsBefore) * broadcastLimit;
         if (++broadcastsSent > max) {
             violated(Safety.S16, "it sends broadcasts more than " + max + " times in all");
         }
     }
 
     /** How often news may be sent that is in this packet: it depends on how many nodes the process knew when it filled the packet. */
-    private int limit(ObservedPacket mail) {
-        int nodes = mail.isLate()
+    private int limit(ObservedPacket packet) {
+        int nodes = packet.isLate()
                 ? nodesWhileBlocked
-                : witness.life().node().inspect().knownNodes();
+                : process.life().node().inspect().knownNodes();
         return new Budget(config(), nodes).transmissions();
     }
 
@@ -140,7 +140,7 @@ final class GossipRules extends Rules {
     @Override
     void stepped(Step step) {
         direct.stepped();
-        Life life = witness.life();
+        Life life = process.life();
         boolean canSend = life.transport().canSend();
         nodesWhileBlocked =
                 canSend ? 0 : Math.max(nodesWhileBlocked, step.after().knownNodes());

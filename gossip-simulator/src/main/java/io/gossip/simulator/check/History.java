@@ -14,29 +14,29 @@ import org.jspecify.annotations.Nullable;
 /** All names and nonces that were ever used, the events that were delivered, and all running processes. */
 final class History {
 
-    private final Map<String, NameHistory> subjects = new LinkedHashMap<>();
-    private final Map<Life, ObservedNode> witnesses = new LinkedHashMap<>();
+    private final Map<String, NameHistory> nameHistories = new LinkedHashMap<>();
+    private final Map<Life, ObservedNode> processes = new LinkedHashMap<>();
     private final Map<InetSocketAddress, ObservedNode> byAddress = new HashMap<>();
     private final Set<Bytes> nonces = new HashSet<>();
     private final Map<String, Set<UserEvent>> delivered = new HashMap<>();
 
     ObservedNode begun(Life life) {
-        ObservedNode witness = new ObservedNode(life);
-        witnesses.put(life, witness);
-        byAddress.put(life.transport().localAddress(), witness);
-        subjects.computeIfAbsent(life.name(), name -> new NameHistory());
-        return witness;
+        ObservedNode process = new ObservedNode(life);
+        processes.put(life, process);
+        byAddress.put(life.transport().localAddress(), process);
+        nameHistories.computeIfAbsent(life.name(), name -> new NameHistory());
+        return process;
     }
 
-    void ended(ObservedNode witness) {
-        byAddress.remove(witness.life().transport().localAddress(), witness);
-        witnesses.remove(witness.life());
+    void ended(ObservedNode process) {
+        byAddress.remove(process.life().transport().localAddress(), process);
+        processes.remove(process.life());
     }
 
     /** What is known about a process, or null if it does not run. */
     @Nullable
-    ObservedNode witness(Life life) {
-        return witnesses.get(life);
+    ObservedNode process(Life life) {
+        return processes.get(life);
     }
 
     /** The process that runs at an address, or null. */
@@ -47,8 +47,8 @@ final class History {
 
     /** What is known about a name, or null if no process ever had it. */
     @Nullable
-    NameHistory subject(String name) {
-        return subjects.get(name);
+    NameHistory nameHistory(String name) {
+        return nameHistories.get(name);
     }
 
     /** Whether no process has used this nonce before; it counts as used from now on. */
@@ -63,6 +63,6 @@ final class History {
 
     /** Number of names that were ever used. */
     int names() {
-        return subjects.size();
+        return nameHistories.size();
     }
 }

@@ -14,28 +14,28 @@ final class Lateness {
     private static final double DRIFT = 0.002;
 
     private final ToLongFunction<ObservedNode> clock;
-    private final ObservedNode witness;
+    private final ObservedNode process;
     private final Map<Object, Long> dueSince = new HashMap<>();
 
     /** Measures by one of the two clocks, {@link #working} or {@link #sending}. */
-    Lateness(ObservedNode witness, ToLongFunction<ObservedNode> clock) {
-        this.witness = witness;
+    Lateness(ObservedNode process, ToLongFunction<ObservedNode> clock) {
+        this.process = process;
         this.clock = clock;
     }
 
     /** How late the event loop ran its timers in all, because it was paused, slow or busy. */
-    static long late(ObservedNode witness) {
-        return witness.life().loop().lateNanos();
+    static long late(ObservedNode process) {
+        return process.life().loop().lateNanos();
     }
 
     /** A clock that stands still while the event loop is late. */
-    static long working(ObservedNode witness) {
-        return witness.now() - late(witness);
+    static long working(ObservedNode process) {
+        return process.now() - late(process);
     }
 
     /** A clock that also stands still while the process cannot send. */
-    static long sending(ObservedNode witness) {
-        return working(witness) - witness.life().transport().blockedNanos();
+    static long sending(ObservedNode process) {
+        return working(process) - process.life().transport().blockedNanos();
     }
 
     /** How inexact a timer of this length may be, because clocks drift. */
@@ -49,7 +49,7 @@ final class Lateness {
             dueSince.remove(what);
             return 0;
         }
-        long now = clock.applyAsLong(witness);
+        long now = clock.applyAsLong(process);
         return now - dueSince.computeIfAbsent(what, first -> now);
     }
 

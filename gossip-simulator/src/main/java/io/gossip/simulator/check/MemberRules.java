@@ -14,29 +14,29 @@ import java.util.Set;
 /** What a process knows about the members is what they have announced, and what its events say. */
 final class MemberRules extends Rules {
 
-    MemberRules(ObservedNode witness, Checker checker) {
-        super(witness, checker);
+    MemberRules(ObservedNode process, Checker checker) {
+        super(process, checker);
     }
 
     @Override
     void changed(ReportedChange change) {
         Node after = change.after();
-        NameHistory subject = history().subject(after.name());
-        if (subject == null) {
+        NameHistory nameHistory = history().nameHistory(after.name());
+        if (nameHistory == null) {
             violated(Safety.S8, "it sees " + change);
         }
         knowsNoHigherIncarnation(after.name(), after.incarnation(), "sees");
-        if (subject == null || change.aboutItself()) {
+        if (nameHistory == null || change.aboutItself()) {
             changesOnlyWithIncarnation(change);
         } else {
-            hasAnnouncedContent(change, subject);
+            hasAnnouncedContent(change, nameHistory);
         }
         followsFromEarlierEvents(change);
     }
 
     @Override
-    void sent(ObservedPacket mail) {
-        for (Message message : mail.messages()) {
+    void sent(ObservedPacket packet) {
+        for (Message message : packet.messages()) {
             if (message instanceof Alive alive) {
                 knowsNoHigherIncarnation(alive.node(), alive.incarnation(), "sends");
             } else if (message instanceof Suspect suspect) {
@@ -48,13 +48,13 @@ final class MemberRules extends Rules {
     }
 
     private void knowsNoHigherIncarnation(String name, long incarnation, String verb) {
-        NameHistory subject = history().subject(name);
+        NameHistory nameHistory = history().nameHistory(name);
         // The announcements of an impostor are unknown.
-        if (subject != null && !subject.hasImpostors() && incarnation > subject.highestIncarnation()) {
+        if (nameHistory != null && !nameHistory.hasImpostors() && incarnation > nameHistory.highestIncarnation()) {
             violated(
                     Safety.S4,
                     "it " + verb + " incarnation " + incarnation + " of '" + name + "', whose latest is "
-                            + subject.highestIncarnation());
+                            + nameHistory.highestIncarnation());
         }
     }
 
@@ -67,11 +67,11 @@ final class MemberRules extends Rules {
         }
     }
 
-    private void hasAnnouncedContent(ReportedChange change, NameHistory subject) {
+    private void hasAnnouncedContent(ReportedChange change, NameHistory nameHistory) {
         Belief before = change.before();
         Node after = change.after();
         if (change.kind() != Kind.SUSPECTED && change.kind() != Kind.LEFT) {
-            if (!subject.wasAnnounced(after)) {
+            if (!nameHistory.wasAnnounced(after)) {
                 violated(Safety.S7, "it sees " + after + ", which was never announced");
             }
         } else if (before != null && !hasSameContent(before, after)) {
@@ -103,7 +103,7 @@ final class MemberRules extends Rules {
 
     @Override
     void stepped(Step step) {
-        int reported = witness.beliefs().size();
+        int reported = process.beliefs().size();
         if (step.after().knownNodes() != reported) {
             violated(Safety.S9, "it knows " + step.after().knownNodes() + " nodes, and has reported " + reported);
         }
@@ -111,17 +111,17 @@ final class MemberRules extends Rules {
             return;
         }
         int alive = 0;
-        for (Belief belief : witness.beliefs().values()) {
+        for (Belief belief : process.beliefs().values()) {
             alive += belief.node().state() == NodeState.ALIVE ? 1 : 0;
-            Node actual = witness.life().node().node(belief.node().name());
+            Node actual = process.life().node().node(belief.node().name());
             if (actual == null || !ReportedChange.areEqual(belief.node(), actual)) {
                 violated(Safety.S9, "it sees " + actual + ", and has reported " + belief.node());
             }
         }
-        if (alive != witness.life().node().aliveCount()) {
+        if (alive != process.life().node().aliveCount()) {
             violated(
                     Safety.S9,
-                    "it counts " + witness.life().node().aliveCount() + " alive nodes, and has reported " + alive);
+                    "it counts " + process.life().node().aliveCount() + " alive nodes, and has reported " + alive);
         }
         if (step.changes().stream().anyMatch(change -> change.kind() == Kind.JOINED)) {
             areListedOnce();
@@ -130,7 +130,7 @@ final class MemberRules extends Rules {
 
     private void areListedOnce() {
         Set<String> names = new HashSet<>();
-        for (Node member : witness.life().node().members()) {
+        for (Node member : process.life().node().members()) {
             if (!names.add(member.name())) {
                 violated(Safety.S8, "'" + member.name() + "' is listed twice");
             }

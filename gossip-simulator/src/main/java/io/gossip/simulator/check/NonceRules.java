@@ -16,16 +16,16 @@ final class NonceRules extends Rules {
     private static final int VERSION_BYTES = 1;
     private static final int NONCE_BYTES = 12;
 
-    NonceRules(ObservedNode witness, Checker checker) {
-        super(witness, checker);
+    NonceRules(ObservedNode process, Checker checker) {
+        super(process, checker);
     }
 
     @Override
-    void sent(ObservedPacket mail) {
+    void sent(ObservedPacket packet) {
         FramingConfig framing = config().framing();
         if (!framing.keyring().isEmpty() && framing.verifyOutgoing()) {
-            byte[] packet = mail.packet().bytes();
-            use(packet, labelBytes(packet));
+            byte[] bytes = packet.raw().bytes();
+            use(bytes, labelBytes(bytes));
         }
     }
 

@@ -104,8 +104,8 @@ final class ObservedNode {
 
     /** A node ignores everything after a ping for another node, which had its address before. */
     void read(Packet packet) {
-        ObservedPacket mail = open(packet);
-        List<Message> messages = mail.messages();
+        ObservedPacket observed = open(packet);
+        List<Message> messages = observed.messages();
         for (int i = 0; i < messages.size(); i++) {
             if (messages.get(i) instanceof Ping ping
                     && !ping.node().isEmpty()
@@ -113,7 +113,7 @@ final class ObservedNode {
                 messages = messages.subList(0, i + 1);
             }
         }
-        received.add(new ObservedPacket(this, packet, messages, mail.rejected()));
+        received.add(new ObservedPacket(this, packet, messages, observed.rejected()));
         heard.addAll(messages);
     }
 

@@ -5,10 +5,10 @@ import io.gossip.wire.Message;
 import java.util.List;
 
 /** A packet that a process sends or reads, the messages that could be read, and the number of parts that could not. */
-record ObservedPacket(ObservedNode witness, Packet packet, List<Message> messages, int rejected) {
+record ObservedPacket(ObservedNode process, Packet raw, List<Message> messages, int rejected) {
 
     /** Whether the packet was filled earlier, when the process could not send; the reason for its messages is unknown then. */
     boolean isLate() {
-        return !witness.life().loop().inEventLoop();
+        return !process.life().loop().inEventLoop();
     }
 }

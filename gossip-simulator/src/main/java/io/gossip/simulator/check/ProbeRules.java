@@ -22,9 +22,9 @@ final class ProbeRules extends Rules {
 
     private static final long ROUNDING = 1_000_000;
 
-    private final Lateness probes = new Lateness(witness, Lateness::sending);
-    private final Lateness pings = new Lateness(witness, Lateness::working);
-    private final Lateness nextProbe = new Lateness(witness, Lateness::working);
+    private final Lateness probes = new Lateness(process, Lateness::sending);
+    private final Lateness pings = new Lateness(process, Lateness::working);
+    private final Lateness nextProbe = new Lateness(process, Lateness::working);
 
     /** When the open pings for others were requested. */
     private final Deque<Long> requests = new ArrayDeque<>();
@@ -39,15 +39,15 @@ final class ProbeRules extends Rules {
     private final Set<Long> acked = new HashSet<>();
 
     /** Since when it has probed no member, although it knew some. */
-    private long idleSince = witness.now();
+    private long idleSince = process.now();
 
-    ProbeRules(ObservedNode witness, Checker checker) {
-        super(witness, checker);
+    ProbeRules(ObservedNode process, Checker checker) {
+        super(process, checker);
     }
 
     @Override
-    void sent(ObservedPacket mail) {
-        for (Message message : mail.messages()) {
+    void sent(ObservedPacket packet) {
+        for (Message message : packet.messages()) {
             if (message instanceof Ack ack) {
                 acked.add(ack.sequence());
             } else if (message instanceof IndirectPing request) {
@@ -77,15 +77,15 @@ final class ProbeRules extends Rules {
         if (step.received().isEmpty()) {
             return;
         }
-        for (Message message : witness.heard()) {
+        for (Message message : process.heard()) {
             if (!(message instanceof Ack || message instanceof Nack)) {
                 return;
             }
         }
         Set<Long> open = sequences(step.before());
         boolean useless =
-                step.received().stream().noneMatch(mail -> mail.messages().isEmpty())
-                        && witness.heard().stream()
+                step.received().stream().noneMatch(packet -> packet.messages().isEmpty())
+                        && process.heard().stream()
                                 .allMatch(message -> message instanceof Nack
                                         || (message instanceof Ack ack && !open.contains(ack.sequence())));
         if (useless
@@ -94,7 +94,7 @@ final class ProbeRules extends Rules {
                         || !step.changes().isEmpty())) {
             violated(
                     Safety.S13,
-                    witness.heard() + " changed the state to " + step.after() + " during the probes " + open);
+                    process.heard() + " changed the state to " + step.after() + " during the probes " + open);
         }
     }
 
@@ -125,7 +125,7 @@ final class ProbeRules extends Rules {
         }
         helpersAsked.keySet().retainAll(open);
         unseen.retainAll(open);
-        if (!witness.life().transport().canSend()) {
+        if (!process.life().transport().canSend()) {
             unseen.addAll(open);
         }
         if (now.pendingAnswers() < waiting || (now.pendingAnswers() > waiting && unseen.isEmpty())) {
@@ -143,9 +143,9 @@ final class ProbeRules extends Rules {
         }
         for (OpenProbe probe : open) {
             boolean unsent = probe.startedAtNanos() == 0; // sending takes no time
-            boolean isDue = unsent || witness.now() - probe.startedAtNanos() > probe.intervalNanos();
+            boolean isDue = unsent || process.now() - probe.startedAtNanos() > probe.intervalNanos();
             if (probes.of(probe.sequence(), isDue) > slack(probe.intervalNanos())) {
-                violated(Safety.S21, probe + " is still open at " + witness.now());
+                violated(Safety.S21, probe + " is still open at " + process.now());
             }
         }
     }
@@ -162,38 +162,38 @@ final class ProbeRules extends Rules {
 
     /** There are no more open pings than requests during the time that one may take. */
     private void endsPingsForOthers(Inspection now) {
-        for (Message message : witness.heard()) {
+        for (Message message : process.heard()) {
             if (message instanceof IndirectPing) {
-                requests.add(witness.now());
+                requests.add(process.now());
             }
         }
         while (requests.size() > now.indirectPings()) {
             requests.remove(); // the oldest ends first
         }
         long timeout = config().probing().timeout().toNanos();
-        boolean isDue = !requests.isEmpty() && witness.now() - requests.element() > timeout;
+        boolean isDue = !requests.isEmpty() && process.now() - requests.element() > timeout;
         if (now.indirectPings() > requests.size() || pings.of("oldest", isDue) > slack(timeout)) {
             violated(
                     Safety.S21,
-                    now.indirectPings() + " pings for others are open at " + witness.now() + ", requested at "
+                    now.indirectPings() + " pings for others are open at " + process.now() + ", requested at "
                             + requests);
         }
     }
 
     private void callsNoUserCode() {
-        witness.life()
+        process.life()
                 .application()
                 .flatMap(application -> application.calledOnLoop())
                 .ifPresent(delegate -> violated(Safety.S33, delegate + " was called on the event loop"));
     }
 
     private void acksPings(Step step) {
-        if (step.droppedInput() || !witness.life().transport().canSend()) {
+        if (step.droppedInput() || !process.life().transport().canSend()) {
             return;
         }
-        for (Message message : witness.heard()) {
+        for (Message message : process.heard()) {
             if (message instanceof Ping ping
-                    && (ping.node().isEmpty() || ping.node().equals(witness.name()))
+                    && (ping.node().isEmpty() || ping.node().equals(process.name()))
                     && !acked.contains(ping.sequence())) {
                 violated(Safety.S33, "it has not answered " + ping + " at once");
             }
@@ -203,18 +203,18 @@ final class ProbeRules extends Rules {
     /** The next probe begins at most an interval after the previous one, or as soon as the process can act. */
     private void probesRegularly(Inspection now) {
         if (now.probe() != null || !knowsOtherMembers()) {
-            idleSince = witness.now();
+            idleSince = process.now();
         }
         long interval = config().probing().interval().toNanos();
-        long idle = witness.now() - idleSince;
+        long idle = process.now() - idleSince;
         if (nextProbe.of("probe", idle > interval) > slack(interval)) {
             violated(Safety.S33, "it has probed no member for " + idle + " ns");
         }
     }
 
     private boolean knowsOtherMembers() {
-        for (Belief belief : witness.beliefs().values()) {
-            if (belief.isMember() && !belief.node().name().equals(witness.name())) {
+        for (Belief belief : process.beliefs().values()) {
+            if (belief.isMember() && !belief.node().name().equals(process.name())) {
                 return true;
             }
         }

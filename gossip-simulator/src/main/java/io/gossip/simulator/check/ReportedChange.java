@@ -7,10 +7,10 @@ import org.jspecify.annotations.Nullable;
 
 /** A change of a member, as a process reports it: what the process knew before, null if nothing, and what it knows now. */
 record ReportedChange(
-        ObservedNode witness, Kind kind, @Nullable Belief before, Node after) {
+        ObservedNode process, Kind kind, @Nullable Belief before, Node after) {
 
     boolean aboutItself() {
-        return after.name().equals(witness.name());
+        return after.name().equals(process.name());
     }
 
     /** Whether the name of a member that is gone now belongs to another address; its incarnations start again. */

@@ -24,7 +24,7 @@ final class ResourceRules extends Rules {
     private final Map<String, Long> gone = new HashMap<>();
 
     private final Deque<Long> streams = new ArrayDeque<>();
-    private final Lateness oldestStream = new Lateness(witness, Lateness::working);
+    private final Lateness oldestStream = new Lateness(process, Lateness::working);
 
     /** Number of refusals reported since the broadcast queue was last empty. */
     private int refusals;
@@ -32,8 +32,8 @@ final class ResourceRules extends Rules {
     private long instant;
     private long stepsLeft;
 
-    ResourceRules(ObservedNode witness, Checker checker) {
-        super(witness, checker);
+    ResourceRules(ObservedNode process, Checker checker) {
+        super(process, checker);
     }
 
     @Override
@@ -42,7 +42,7 @@ final class ResourceRules extends Rules {
         if (change.after().state().isMember()) {
             gone.remove(name);
         } else if (!change.aboutItself()) {
-            gone.put(name, Lateness.sending(witness));
+            gone.put(name, Lateness.sending(process));
         }
         refusals += change.kind() == Kind.REFUSED ? 1 : 0;
     }
@@ -67,7 +67,7 @@ final class ResourceRules extends Rules {
     }
 
     private void hasBounds(Inspection now) {
-        Life life = witness.life();
+        Life life = process.life();
         MemberlistConfig config = config();
         atMost(config.admission().maxMembers(), "nodes in the table", now.knownNodes());
         atMost(config.input().maxIndirectPings(), "open pings for others", now.indirectPings());
@@ -99,14 +99,14 @@ final class ResourceRules extends Rules {
     /** The number of streams is known, but not which of them were closed: this assumes the oldest ones. */
     private void closesStreams(int open) {
         while (streams.size() < open) {
-            streams.add(witness.now());
+            streams.add(process.now());
         }
         while (streams.size() > open) {
             streams.remove();
         }
         long max = config().streams().timeout().toNanos() * PHASES;
         long drift = Lateness.drift(max);
-        boolean isDue = !streams.isEmpty() && witness.now() - streams.element() > max + drift;
+        boolean isDue = !streams.isEmpty() && process.now() - streams.element() > max + drift;
         if (oldestStream.of("oldest", isDue) > drift) {
             violated(
                     Safety.S17, "a stream has been open since " + streams.element() + ", for more than " + max + " ns");
@@ -117,19 +117,19 @@ final class ResourceRules extends Rules {
         Duration max = new Budget(config(), history().names()).forgetting();
         long maxNanos = max.toNanos() + Lateness.drift(max.toNanos());
         gone.forEach((name, since) -> {
-            if (Lateness.sending(witness) - since > maxNanos) {
+            if (Lateness.sending(process) - since > maxNanos) {
                 violated(Safety.S17, "'" + name + "' has been gone for more than " + Violation.seconds(max));
             }
         });
     }
 
     private void letsTimePass(Step step) {
-        if (instant != witness.now()) {
-            instant = witness.now();
+        if (instant != process.now()) {
+            instant = process.now();
             stepsLeft = MAX_STEPS;
         }
         if (!step.received().isEmpty()) {
-            stepsLeft += witness.heard().size(); // the application may answer each message
+            stepsLeft += process.heard().size(); // the application may answer each message
         } else if (--stepsLeft < 0) {
             violated(Safety.S32, "there are more than " + MAX_STEPS + " timers and tasks at this instant");
         }

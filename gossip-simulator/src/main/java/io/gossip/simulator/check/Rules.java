@@ -11,11 +11,11 @@ import io.gossip.virtual.VirtualNetwork.Packet;
  */
 abstract class Rules {
 
-    final ObservedNode witness;
+    final ObservedNode process;
     private final Checker checker;
 
-    Rules(ObservedNode witness, Checker checker) {
-        this.witness = witness;
+    Rules(ObservedNode process, Checker checker) {
+        this.process = process;
         this.checker = checker;
     }
 
@@ -26,7 +26,7 @@ abstract class Rules {
     void forgotten(Belief last) {}
 
     /** The process has sent a packet. */
-    void sent(ObservedPacket mail) {}
+    void sent(ObservedPacket packet) {}
 
     /** The process has sent a whole request or response over a stream. */
     void streamSent(Packet piece) {}
@@ -36,12 +36,12 @@ abstract class Rules {
 
     /** Reports what the process did instead, as a clause that follows "but". */
     final void violated(Safety rule, String seen) {
-        checker.report(rule.name(), witness.toString(), "that " + rule.meaning(), seen);
+        checker.report(rule.name(), process.toString(), "that " + rule.meaning(), seen);
     }
 
     /** Reports that something has not happened in time. */
     final void violated(Liveness rule, String seen) {
-        checker.report(rule.name(), witness.toString(), "that " + rule.meaning(), seen);
+        checker.report(rule.name(), process.toString(), "that " + rule.meaning(), seen);
     }
 
     /** Counts what a rule allows, because a case that never occurs is not tested. */
@@ -54,6 +54,6 @@ abstract class Rules {
     }
 
     final MemberlistConfig config() {
-        return witness.life().config();
+        return process.life().config();
     }
 }

@@ -30,7 +30,7 @@ final class SerfRules extends Rules {
     private static final double MAX_ERROR = 1.5;
 
     /** Beyond this number, there may be no room for members that have left. */
-    private static final int FEWEST_LEFT = 50;
+    private static final int MIN_LEFT = 50;
 
     /** Its responses to queries, which contain the time and number of the query. */
     private final Set<Bytes> responses = new HashSet<>();
@@ -41,13 +41,13 @@ final class SerfRules extends Rules {
     private @Nullable SerfInspection last;
     private @Nullable Coordinate position;
 
-    SerfRules(ObservedNode witness, Checker checker) {
-        super(witness, checker);
+    SerfRules(ObservedNode process, Checker checker) {
+        super(process, checker);
     }
 
     @Override
-    void sent(ObservedPacket mail) {
-        for (Message message : mail.messages()) {
+    void sent(ObservedPacket packet) {
+        for (Message message : packet.messages()) {
             if (message instanceof User user && isResponse(user.payload())) {
                 count("query answered");
                 if (!responses.add(user.payload())) {
@@ -66,7 +66,7 @@ final class SerfRules extends Rules {
 
     @Override
     void stepped(Step step) {
-        SerfNode serf = witness.life().serf().orElse(null);
+        SerfNode serf = process.life().serf().orElse(null);
         if (serf == null) {
             return;
         }
@@ -83,7 +83,7 @@ final class SerfRules extends Rules {
         if (changed || !step.changes().isEmpty()) {
             agreesWithMembership(now);
         }
-        Coordinate current = serf.coordinate(witness.name());
+        Coordinate current = serf.coordinate(process.name());
         if (current != null && !Objects.equals(current, position)) {
             position = current;
             isPlausible(current, step, serf);
@@ -126,7 +126,7 @@ final class SerfRules extends Rules {
         before.members().forEach(member -> known.put(member.name(), member));
         // It no longer receives all intents, and believes what the others tell memberlist.
         boolean leaving =
-                now.members().stream().anyMatch(member -> member.name().equals(witness.name()) && leaves(member));
+                now.members().stream().anyMatch(member -> member.name().equals(process.name()) && leaves(member));
         for (KnownMember member : now.members()) {
             KnownMember previous = known.remove(member.name());
             if (!member.equals(previous)) {
@@ -137,7 +137,7 @@ final class SerfRules extends Rules {
                 memberChanged(joined && full ? null : previous, member, joined, leaving, now.memberTime());
             }
         }
-        boolean manyLeft = now.members().stream().filter(SerfRules::hasLeft).count() >= FEWEST_LEFT;
+        boolean manyLeft = now.members().stream().filter(SerfRules::hasLeft).count() >= MIN_LEFT;
         known.values().forEach(member -> removed(member, full || (manyLeft && hasLeft(member)), config));
     }
 
@@ -147,7 +147,7 @@ final class SerfRules extends Rules {
             violated(Safety.S23, "that of members shows " + Long.toUnsignedString(clock) + " for " + after);
         }
         if (isGone(after)) {
-            goneSince.putIfAbsent(after.name(), witness.now());
+            goneSince.putIfAbsent(after.name(), process.now());
         } else {
             goneSince.remove(after.name());
         }
@@ -200,8 +200,8 @@ final class SerfRules extends Rules {
         Long since = goneSince.remove(member.name());
         if (since == null) {
             violated(Safety.S27, "it removes " + member + ", which was a member");
-        } else if (witness.now() - since <= keep.toNanos() && !full) {
-            long gone = (witness.now() - since) / MILLI;
+        } else if (process.now() - since <= keep.toNanos() && !full) {
+            long gone = (process.now() - since) / MILLI;
             violated(Safety.S27, "it removes " + member + " after " + gone + " ms instead of " + keep.toMillis());
         }
     }
@@ -210,14 +210,14 @@ final class SerfRules extends Rules {
     private void agreesWithMembership(SerfInspection now) {
         int present = 0;
         for (KnownMember member : now.members()) {
-            Belief belief = witness.beliefs().get(member.name());
+            Belief belief = process.beliefs().get(member.name());
             if (isGone(member) == (belief != null && belief.isMember())) {
                 violated(Safety.S27, "it sees " + member + ", and the membership layer sees " + belief);
             }
             present += isGone(member) ? 0 : 1;
         }
         long members =
-                witness.beliefs().values().stream().filter(Belief::isMember).count();
+                process.beliefs().values().stream().filter(Belief::isMember).count();
         if (present != members) {
             violated(Safety.S27, "it knows " + present + " members, and the membership layer sees " + members);
         }

@@ -28,8 +28,8 @@ final class StateRules extends Rules {
     /** Since when this process has pinged each name out of turn, without a break. */
     private final Map<String, Long> askedSince = new HashMap<>();
 
-    StateRules(ObservedNode witness, Checker checker) {
-        super(witness, checker);
+    StateRules(ObservedNode process, Checker checker) {
+        super(process, checker);
     }
 
     @Override
@@ -105,9 +105,10 @@ final class StateRules extends Rules {
 
     /** Whether the node itself has announced that it leaves. */
     private boolean hasLeft(ReportedChange change) {
-        NameHistory subject = history().subject(change.after().name());
+        NameHistory nameHistory = history().nameHistory(change.after().name());
         return change.aboutItself()
-                || (subject != null && subject.highestLeave() >= change.after().incarnation());
+                || (nameHistory != null
+                        && nameHistory.highestLeave() >= change.after().incarnation());
     }
 
     private void doesNotFailAfterLeaving(ReportedChange change) {
@@ -117,7 +118,7 @@ final class StateRules extends Rules {
         } else if (after.state() != NodeState.ALIVE && after.incarnation() <= left.getOrDefault(after.name(), -1L)) {
             violated(Safety.S19, "it sees " + change);
         }
-        if (after.state() == NodeState.DEAD && witness.hears(message -> isLeave(message, after.name()))) {
+        if (after.state() == NodeState.DEAD && process.hears(message -> isLeave(message, after.name()))) {
             violated(Safety.S19, "it sees " + change + ", although that node says that it leaves");
         }
     }
@@ -138,9 +139,9 @@ final class StateRules extends Rules {
         boolean free = switch (before.node().state()) {
             case ALIVE, SUSPECT -> false;
             case DEAD -> {
-                long asked = askedSince.getOrDefault(change.after().name(), witness.now());
+                long asked = askedSince.getOrDefault(change.after().name(), process.now());
                 yield reclaim > 0
-                        && (witness.now() - before.sinceNanos() > reclaim || witness.now() - asked >= reclaim);
+                        && (process.now() - before.sinceNanos() > reclaim || process.now() - asked >= reclaim);
             }
             case LEFT -> true;
         };
@@ -153,7 +154,7 @@ final class StateRules extends Rules {
     void forgotten(Belief last) {
         accused.remove(last.node().name());
         left.remove(last.node().name());
-        long gone = witness.now() - last.sinceNanos();
+        long gone = process.now() - last.sinceNanos();
         long keep = keepNanos(last);
         if (last.isMember() || gone < keep) {
             violated(Safety.S3, last + " was removed after " + gone / MILLI + " ms instead of " + keep / MILLI + " ms");
@@ -163,7 +164,7 @@ final class StateRules extends Rules {
     /** Members that left are kept for two push/pulls, so that nodes that gossip has missed learn about them. */
     private long keepNanos(Belief last) {
         long gone = config().gossip().toTheDead().toNanos();
-        Budget budget = new Budget(config(), witness.beliefs().size());
+        Budget budget = new Budget(config(), process.beliefs().size());
         long exchanges = budget.exchange().minus(config().streams().timeout()).toNanos();
         return last.node().state() == NodeState.LEFT ? Math.max(gone, exchanges) : gone;
     }
@@ -188,7 +189,7 @@ final class StateRules extends Rules {
             return;
         }
         boolean refutes = !step.after().leaving() && !step.after().withdrawn();
-        for (Message message : witness.heard()) {
+        for (Message message : process.heard()) {
             if (message instanceof Suspect suspect && !suspect.refused()) {
                 accused(suspect.node(), suspect.incarnation(), refutes, incarnation);
             } else if (message instanceof Dead dead) {
@@ -199,11 +200,13 @@ final class StateRules extends Rules {
 
     /** S2 needs this only after the step: an announcement in the same packet may come before the accusation. */
     private void accused(String name, long incarnation, boolean refutes, long own) {
-        if (refutes && name.equals(witness.name()) && incarnation >= own && incarnation < PLAUSIBLE) {
+        if (refutes && name.equals(process.name()) && incarnation >= own && incarnation < PLAUSIBLE) {
             violated(Safety.S6, "it is " + own + " after an accusation of incarnation " + incarnation);
         }
-        NameHistory subject = history().subject(name);
-        if (subject != null && witness.beliefs().containsKey(name) && incarnation <= subject.highestIncarnation()) {
+        NameHistory nameHistory = history().nameHistory(name);
+        if (nameHistory != null
+                && process.beliefs().containsKey(name)
+                && incarnation <= nameHistory.highestIncarnation()) {
             accused.merge(name, incarnation, Math::max);
         }
     }

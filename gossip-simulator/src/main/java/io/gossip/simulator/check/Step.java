@@ -33,6 +33,7 @@ record Step(
     boolean onlyUnreadableInput() {
         return !received.isEmpty()
                 && received.stream()
-                        .allMatch(mail -> mail.rejected() > 0 && mail.messages().isEmpty());
+                        .allMatch(packet ->
+                                packet.rejected() > 0 && packet.messages().isEmpty());
     }
 }

@@ -37,13 +37,13 @@ final class SuspicionRules extends Rules {
 
     private final Map<String, Begin> begins = new HashMap<>();
     private final Map<String, Set<String>> accusers = new HashMap<>();
-    private final Lateness lateness = new Lateness(witness, Lateness::working);
+    private final Lateness lateness = new Lateness(process, Lateness::working);
 
     /** Violations by the changes of this step. A member may end at once if its name goes to a successor, which S20 checks. */
     private final List<Objection> objections = new ArrayList<>();
 
-    SuspicionRules(ObservedNode witness, Checker checker) {
-        super(witness, checker);
+    SuspicionRules(ObservedNode process, Checker checker) {
+        super(process, checker);
     }
 
     @Override
@@ -72,31 +72,31 @@ final class SuspicionRules extends Rules {
      */
     private void hasReason(
             ReportedChange change, Function<NameHistory, Set<Long>> justified, boolean hasItsOwn, String reason) {
-        NameHistory subject = history().subject(change.after().name());
-        if (subject == null) {
+        NameHistory nameHistory = history().nameHistory(change.after().name());
+        if (nameHistory == null) {
             return;
         }
-        Set<Long> incarnations = justified.apply(subject);
+        Set<Long> incarnations = justified.apply(nameHistory);
         if (hasItsOwn) {
             incarnations.add(change.after().incarnation());
         } else if (!incarnations.contains(change.after().incarnation())) {
-            objectTo(change, Safety.S34, " at " + witness.now() + ", and no node has " + reason);
+            objectTo(change, Safety.S34, " at " + process.now() + ", and no node has " + reason);
         }
     }
 
     /** Nodes outside the cluster may say anything. */
     private boolean isToldByStranger(Predicate<Message> what) {
-        return witness.received().stream()
-                .filter(mail -> history().at(mail.packet().from()) == null)
-                .anyMatch(mail -> mail.messages().stream().anyMatch(what));
+        return process.received().stream()
+                .filter(packet -> history().at(packet.raw().from()) == null)
+                .anyMatch(packet -> packet.messages().stream().anyMatch(what));
     }
 
     private boolean probedInVain(String name) {
-        Inspection last = witness.last();
+        Inspection last = process.last();
         return last != null
                 && last.probes().stream()
                         .filter(probe -> probe.node().equals(name))
-                        .anyMatch(probe -> witness.now() - probe.startedAtNanos() >= atLeast(probe.intervalNanos()));
+                        .anyMatch(probe -> process.now() - probe.startedAtNanos() >= atLeast(probe.intervalNanos()));
     }
 
     private boolean hadItsTime(ReportedChange change) {
@@ -105,7 +105,7 @@ final class SuspicionRules extends Rules {
         return before != null
                 && begin != null
                 && before.node().state() == NodeState.SUSPECT
-                && witness.now() - before.sinceNanos()
+                && process.now() - before.sinceNanos()
                         >= atLeast(new Budget(config(), begin.fewestNodes)
                                 .shortestSuspicion()
                                 .toNanos());
@@ -118,20 +118,20 @@ final class SuspicionRules extends Rules {
 
     private void followsSuspicion(ReportedChange change) {
         Node after = change.after();
-        NameHistory subject = history().subject(after.name());
-        if (subject != null && subject.highestSuspicion() < after.incarnation()) {
+        NameHistory nameHistory = history().nameHistory(after.name());
+        if (nameHistory != null && nameHistory.highestSuspicion() < after.incarnation()) {
             objectTo(change, Safety.S12, ", and no node has suspected that");
         }
         Belief before = change.before();
-        if (before == null || witness.hearsOfDeath(after.name())) {
+        if (before == null || process.hearsOfDeath(after.name())) {
             return;
         }
         if (before.node().state() == NodeState.ALIVE) {
             objectTo(change, Safety.S12, ", and has received no message about that");
         } else if (before.node().state() == NodeState.SUSPECT) {
-            RunningSuspicion suspicion = witness.last() == null ? null : find(witness.last(), after.name());
-            if (suspicion == null || witness.now() - suspicion.startedAtNanos() < suspicion.timeoutNanos()) {
-                objectTo(change, Safety.S10, " at " + witness.now() + ", during " + suspicion);
+            RunningSuspicion suspicion = process.last() == null ? null : find(process.last(), after.name());
+            if (suspicion == null || process.now() - suspicion.startedAtNanos() < suspicion.timeoutNanos()) {
+                objectTo(change, Safety.S10, " at " + process.now() + ", during " + suspicion);
             }
         }
     }
@@ -160,7 +160,7 @@ final class SuspicionRules extends Rules {
         for (RunningSuspicion suspicion : step.after().suspicions()) {
             String name = suspicion.node();
             RunningSuspicion earlier = step.changed(name) ? null : find(step.before(), name);
-            Belief belief = witness.beliefs().get(name);
+            Belief belief = process.beliefs().get(name);
             if (belief == null || belief.node().state() != NodeState.SUSPECT) {
                 violated(Safety.S10, suspicion + " runs for " + belief);
             } else {
@@ -177,14 +177,14 @@ final class SuspicionRules extends Rules {
         int most = Math.max(step.before().knownNodes(), step.after().knownNodes());
         Begin begin = begins.get(suspicion.node());
         if (earlier == null || begin == null) {
-            begin = new Begin(belief.sinceNanos(), fewest, most, Lateness.late(witness));
-        } else if (suspicion.undecided() && suspicion.startedAtNanos() == witness.now()) {
+            begin = new Begin(belief.sinceNanos(), fewest, most, Lateness.late(process));
+        } else if (suspicion.undecided() && suspicion.startedAtNanos() == process.now()) {
             // While the application decides about the suspect, the suspicion starts again each time it expires.
             begin = new Begin(
-                    witness.now(),
+                    process.now(),
                     Math.min(begin.fewestNodes, fewest),
                     Math.max(begin.mostNodes, most),
-                    Lateness.late(witness));
+                    Lateness.late(process));
         } else if (suspicion.equals(earlier)) {
             return;
         }
@@ -194,7 +194,7 @@ final class SuspicionRules extends Rules {
         if (suspicion.timeoutNanos() < shortest || suspicion.timeoutNanos() > longest) {
             violated(Safety.S10, suspicion + " should take " + shortest / MILLI + " to " + longest / MILLI + " ms");
         }
-        long paused = Lateness.late(witness) - begin.lateNanos;
+        long paused = Lateness.late(process) - begin.lateNanos;
         long postponed = suspicion.startedAtNanos() - begin.atNanos;
         if (postponed < 0 || postponed > paused + slack(suspicion)) {
             violated(
@@ -215,12 +215,12 @@ final class SuspicionRules extends Rules {
     }
 
     private void endsInTime(RunningSuspicion suspicion) {
-        boolean isDue = witness.now() - suspicion.startedAtNanos() > suspicion.timeoutNanos();
+        boolean isDue = process.now() - suspicion.startedAtNanos() > suspicion.timeoutNanos();
         // If it was confirmed late, there is still time for an answer, and again after each pause, which moves its
         // start.
         long answer = config().probing().timeout().toNanos();
         if (lateness.of(List.of(suspicion.node(), suspicion.startedAtNanos()), isDue) > answer + slack(suspicion)) {
-            violated(Safety.S10, suspicion + " still runs at " + witness.now());
+            violated(Safety.S10, suspicion + " still runs at " + process.now());
         }
     }
 
@@ -237,7 +237,7 @@ final class SuspicionRules extends Rules {
         }
         Set<String> known = accusers.computeIfAbsent(name, suspect -> new HashSet<>());
         int before = known.size();
-        for (Message message : witness.heard()) {
+        for (Message message : process.heard()) {
             if (message instanceof Suspect suspect && isAgainst(name, suspect)) {
                 known.add(suspect.from());
             }
@@ -245,9 +245,9 @@ final class SuspicionRules extends Rules {
         // One of the accusers heard at the beginning is the first, no matter which.
         int allowed = earlier == null ? Math.max(0, known.size() - 1) : earlier.confirmations() + known.size() - before;
         boolean byOwnProbe =
-                suspicion.confirmations() > allowed && ownProbeEnded(step, name) && !known.contains(witness.name());
+                suspicion.confirmations() > allowed && ownProbeEnded(step, name) && !known.contains(process.name());
         if (byOwnProbe || known.isEmpty()) { // without an accuser, it was its own probe or a push/pull
-            known.add(witness.name());
+            known.add(process.name());
             allowed += byOwnProbe ? 1 : 0;
         }
         if (suspicion.confirmations() > allowed) {
@@ -256,7 +256,7 @@ final class SuspicionRules extends Rules {
     }
 
     private boolean isAgainst(String name, Suspect suspect) {
-        Belief belief = witness.beliefs().get(name);
+        Belief belief = process.beliefs().get(name);
         return !suspect.refused()
                 && suspect.node().equals(name)
                 && !suspect.from().equals(name)

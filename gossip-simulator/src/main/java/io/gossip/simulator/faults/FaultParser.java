@@ -70,7 +70,7 @@ public final class FaultParser {
         return whole("latency", text, latencies(), FaultParser::readLatency);
     }
 
-    static Latency readLatency(Words words) {
+    static Latency readLatency(WordReader words) {
         String keyword = words.take("the kind of latency");
         return RecordText.LATENCIES.stream()
                 .filter(type -> RecordText.form(type).keyword().equals(keyword))
@@ -79,7 +79,7 @@ public final class FaultParser {
                 .orElseThrow(() -> new IllegalArgumentException("'" + keyword + "' is not one of " + latencies()));
     }
 
-    static Fault read(Words words) {
+    static Fault read(WordReader words) {
         String keyword = words.peek() == null ? "" : words.take("a fault");
         for (Class<? extends Fault> type : RecordText.FAULTS) {
             FaultForm form = RecordText.form(type);
@@ -111,8 +111,8 @@ public final class FaultParser {
                 .collect(Collectors.joining(", "));
     }
 
-    private static <T> T whole(String property, String text, String allowed, Function<Words, T> read) {
-        Words words = new Words(text);
+    private static <T> T whole(String property, String text, String allowed, Function<WordReader, T> read) {
+        WordReader words = new WordReader(text);
         T result;
         try {
             result = read.apply(words);

@@ -76,10 +76,10 @@ final class RecordText {
     private static final Map<Class<?>, FaultForm> FORMS = Stream.<Class<?>>concat(FAULTS.stream(), LATENCIES.stream())
             .collect(Collectors.toMap(type -> type, RecordText::declaredForm));
 
-    private static final Map<Class<?>, Function<Words, Object>> READERS = Map.of(
-            Duration.class, Words::time,
-            Targets.class, Words::hosts,
-            Links.class, Words::links,
+    private static final Map<Class<?>, Function<WordReader, Object>> READERS = Map.of(
+            Duration.class, WordReader::time,
+            Targets.class, WordReader::hosts,
+            Links.class, WordReader::links,
             Latency.class, FaultParser::readLatency,
             Fault.class, FaultParser::read);
 
@@ -104,7 +104,7 @@ final class RecordText {
     }
 
     /** Reads the words after the keyword. */
-    static <T> T read(Class<T> type, Words words) {
+    static <T> T read(Class<T> type, WordReader words) {
         String[] parameters = parameters(type);
         RecordComponent[] components = type.getRecordComponents();
         Object[] values = new Object[components.length];
@@ -116,7 +116,7 @@ final class RecordText {
         return create(type, values);
     }
 
-    private static Object value(Class<?> type, String parameter, Words words) {
+    private static Object value(Class<?> type, String parameter, WordReader words) {
         if (type == double.class) {
             return isShare(parameter) ? words.share() : words.decimal();
         }
@@ -126,7 +126,7 @@ final class RecordText {
         if (type == boolean.class) {
             return words.takeIf(word(parameter));
         }
-        Function<Words, Object> reader = READERS.get(type);
+        Function<WordReader, Object> reader = READERS.get(type);
         return reader == null ? words.oneOf(type.getEnumConstants(), isOptional(parameter)) : reader.apply(words);
     }
 
@@ -153,7 +153,7 @@ final class RecordText {
         }
         if (value instanceof Enum<?> constant) {
             boolean isDefault = constant.getDeclaringClass().getEnumConstants()[0] == constant;
-            return isOptional(parameter) && isDefault ? "" : " " + Words.name(constant);
+            return isOptional(parameter) && isDefault ? "" : " " + WordReader.name(constant);
         }
         if (value instanceof Double number) {
             return " " + (isShare(parameter) ? Notation.percent(number) : number);

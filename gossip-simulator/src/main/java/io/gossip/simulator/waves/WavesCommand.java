@@ -121,10 +121,12 @@ public final class WavesCommand implements Callable<Integer> {
     private List<Row> run(int size) {
         return switch (scenario) {
             case FAULTY ->
-                Stream.of(Faulty.Kind.values())
-                        .map(kind -> new Faulty(cluster().formed(size)).run(kind))
+                Stream.of(FaultyMembers.Kind.values())
+                        .map(kind -> new FaultyMembers(cluster().formed(size)).run(kind))
                         .toList();
-            case DAY -> List.of(new Day(cluster(), size, Day::usedHeap).run(DEPLOYMENTS_OF_A_DAY));
+            case DAY ->
+                List.of(new RepeatedDeployments(cluster(), size, RepeatedDeployments::usedHeap)
+                        .run(DEPLOYMENTS_OF_A_DAY));
             case DEPLOYMENT, ZONE, BOTH -> {
                 Row row = new Row(size);
                 if (scenario != Scenario.ZONE) {

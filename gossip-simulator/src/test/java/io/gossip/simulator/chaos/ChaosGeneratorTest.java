@@ -61,7 +61,7 @@ class ChaosGeneratorTest {
     }
 
     private static FaultScript story(int seed) {
-        return new Story(new SplittableRandom(seed), 2 + seed % 63, 64, LENGTH).script();
+        return new StoryGenerator(new SplittableRandom(seed), 2 + seed % 63, 64, LENGTH).script();
     }
 
     private FaultScript script(int seed) {

@@ -166,13 +166,13 @@ class ChaosSweepTest {
     @Test
     @Tag("sweep")
     void callersSeeTheTruthInEachKindOfStory() {
-        Plot[] plots = Plot.values();
+        StoryKind[] kinds = StoryKind.values();
         int[] sizes = {3, 2, 8};
         Coverage coverage = sweep(
                 RUNS / 3,
-                seed -> PlottedRuns.drawn(
-                        plots[Math.floorMod(seed, plots.length)],
-                        sizes[Math.floorMod(seed / plots.length, sizes.length)],
+                seed -> StoryRuns.drawn(
+                        kinds[Math.floorMod(seed, kinds.length)],
+                        sizes[Math.floorMod(seed / kinds.length, sizes.length)],
                         seed));
 
         if (RUNS >= ENOUGH_FOR_ALL) {

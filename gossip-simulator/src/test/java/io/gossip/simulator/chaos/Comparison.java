@@ -31,7 +31,8 @@ final class Comparison implements Callable<Integer> {
     private CommandSpec spec;
 
     @Parameters(paramLabel = "KIND", description = "The kinds of story; all by default.")
-    private List<String> kinds = Stream.of(Plot.values()).map(RunText::name).toList();
+    private List<String> kinds =
+            Stream.of(StoryKind.values()).map(RunText::name).toList();
 
     @Option(
             names = "--old",
@@ -94,7 +95,7 @@ final class Comparison implements Callable<Integer> {
         if (runs < 2 || sizes.stream().anyMatch(nodes -> nodes < 2)) {
             throw new ParameterException(spec.commandLine(), "--runs and --nodes must be at least 2");
         }
-        List<Plot> plots = kinds.stream().map(this::plot).toList();
+        List<StoryKind> storyKinds = kinds.stream().map(this::storyKind).toList();
         Engine before = new Engine(old);
         Engine after = new Engine(current);
         out().println(
@@ -102,12 +103,12 @@ final class Comparison implements Callable<Integer> {
         row("", "", Mistakes.NAMES.stream().map(name -> " " + name));
         row("kind", "nodes", Mistakes.NAMES.stream().map(name -> " sum old      new  longest   new"));
         List<String> worse = new ArrayList<>();
-        for (Plot plot : plots) {
-            for (int nodes : PlottedRuns.isLarge(plot) ? List.of(3) : sizes) {
-                List<Pairs> mistakes = compare(plot, nodes, before, after);
-                row(RunText.name(plot), "" + nodes, mistakes.stream());
+        for (StoryKind storyKind : storyKinds) {
+            for (int nodes : StoryRuns.isLarge(storyKind) ? List.of(3) : sizes) {
+                List<Pairs> mistakes = compare(storyKind, nodes, before, after);
+                row(RunText.name(storyKind), "" + nodes, mistakes.stream());
                 if (mistakes.stream().anyMatch(Pairs::isClearlyWorse)) {
-                    worse.add(RunText.name(plot) + " with " + nodes + " nodes");
+                    worse.add(RunText.name(storyKind) + " with " + nodes + " nodes");
                 }
             }
         }
@@ -119,11 +120,11 @@ final class Comparison implements Callable<Integer> {
         return worse.isEmpty() ? 0 : 1;
     }
 
-    private List<Pairs> compare(Plot plot, int nodes, Engine before, Engine after) {
+    private List<Pairs> compare(StoryKind storyKind, int nodes, Engine before, Engine after) {
         List<Pairs> mistakes = Mistakes.NAMES.stream().map(name -> new Pairs()).toList();
-        int count = PlottedRuns.isLarge(plot) ? Math.max(2, runs / 2) : runs;
+        int count = StoryRuns.isLarge(storyKind) ? Math.max(2, runs / 2) : runs;
         for (int number = 0; number < count; number++) {
-            ChaosRun run = PlottedRuns.drawn(plot, nodes, seed + number);
+            ChaosRun run = StoryRuns.drawn(storyKind, nodes, seed + number);
             double[][] first = before.mistakesIn(run);
             double[][] second = after.mistakesIn(run);
             List<Pairs> alone = new ArrayList<>();
@@ -140,9 +141,9 @@ final class Comparison implements Callable<Integer> {
         return mistakes;
     }
 
-    private Plot plot(String kind) {
+    private StoryKind storyKind(String kind) {
         try {
-            return RunText.oneOf(Plot.values(), kind);
+            return RunText.oneOf(StoryKind.values(), kind);
         } catch (IllegalArgumentException unknown) {
             throw new ParameterException(spec.commandLine(), unknown.getMessage(), unknown);
         }

@@ -12,8 +12,13 @@ import java.util.stream.IntStream;
 /** Finds out what a part of the engine delays or hides, in the stories that are quick to simulate. */
 public final class ShortStories {
 
-    private static final Set<Plot> PLOTS = EnumSet.complementOf(
-            EnumSet.of(Plot.MAX_LOST, Plot.JOBS, Plot.BATCHES, Plot.SCALE_LEAVING, Plot.SCALE_VANISHING, Plot.PAUSES));
+    private static final Set<StoryKind> KINDS = EnumSet.complementOf(EnumSet.of(
+            StoryKind.MAX_LOST,
+            StoryKind.JOBS,
+            StoryKind.BATCHES,
+            StoryKind.SCALE_LEAVING,
+            StoryKind.SCALE_VANISHING,
+            StoryKind.PAUSES));
 
     /** Some ways to spread news begin above 16 members. */
     private static final List<Integer> SIZES = List.of(3, 18);
@@ -32,20 +37,20 @@ public final class ShortStories {
         Method mistakes = without.loadClass(Mistakes.class.getName()).getDeclaredMethod("in", String.class);
         mistakes.setAccessible(true);
         List<String> harm = new ArrayList<>();
-        for (Plot plot : PLOTS) {
+        for (StoryKind kind : KINDS) {
             for (int nodes : SIZES) {
                 List<Pairs> pairs =
                         Mistakes.NAMES.stream().map(name -> new Pairs()).toList();
                 int seed = 0;
                 do {
-                    ChaosRun run = PlottedRuns.drawn(plot, nodes, ++seed);
+                    ChaosRun run = StoryRuns.drawn(kind, nodes, ++seed);
                     double[][] lacking = (double[][]) mistakes.invoke(null, run.toString());
                     double[][] whole = onTheWholeEngine.computeIfAbsent(run, it -> Mistakes.in(it.toString()));
                     IntStream.range(0, pairs.size()).forEach(i -> pairs.get(i).add(lacking[i], whole[i]));
                 } while (seed < RUNS && pairs.stream().anyMatch(Pairs::hasGrown));
                 for (int i = 0; i < pairs.size(); i++) {
                     if (pairs.get(i).isClearlyWorse()) {
-                        harm.add(Mistakes.NAMES.get(i) + " in " + RunText.name(plot) + " with " + nodes + ":"
+                        harm.add(Mistakes.NAMES.get(i) + " in " + RunText.name(kind) + " with " + nodes + ":"
                                 + pairs.get(i));
                     }
                 }

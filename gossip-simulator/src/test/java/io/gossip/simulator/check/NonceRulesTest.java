@@ -21,10 +21,10 @@ class NonceRulesTest {
     private static final int STREAM_HEADER_BYTES = 5;
 
     private final Simulation simulation = encryptedSimulation();
-    private final ObservedNode witness = new ObservedNode(simulation.addHost().start());
+    private final ObservedNode process = new ObservedNode(simulation.addHost().start());
     private final Checker checker = Checker.of(encryptedSimulation());
-    private final NonceRules rules = new NonceRules(witness, checker);
-    private final NonceRules rulesOfAnotherProcess = new NonceRules(witness, checker);
+    private final NonceRules rules = new NonceRules(process, checker);
+    private final NonceRules rulesOfAnotherProcess = new NonceRules(process, checker);
 
     @Test
     void noncesThatDifferOnlyInTheirLastByteAreNew() {
@@ -78,7 +78,7 @@ class NonceRulesTest {
     private ObservedPacket packet(int end) {
         byte[] bytes = new byte[40];
         bytes[LAST_BYTE_OF_NONCE] = (byte) end;
-        return new ObservedPacket(witness, sent(bytes), List.of(), 0);
+        return new ObservedPacket(process, sent(bytes), List.of(), 0);
     }
 
     private void sendOverStream(int end) {
@@ -90,7 +90,7 @@ class NonceRulesTest {
 
     private Packet sent(byte[] bytes) {
         return new Packet(
-                0, witness.life().host().address(), witness.life().host().address(), bytes);
+                0, process.life().host().address(), process.life().host().address(), bytes);
     }
 
     private static Simulation encryptedSimulation() {

@@ -211,7 +211,7 @@ class FaultParserTest {
                             .containsExactlyInAnyOrderElementsOf(
                                     Stream.of(components[i].getType().getEnumConstants())
                                             .skip(parameters[i].startsWith("[") ? 1 : 0)
-                                            .map(constant -> Words.name((Enum<?>) constant))
+                                            .map(constant -> WordReader.name((Enum<?>) constant))
                                             .toList());
                 }
             }

@@ -16,7 +16,7 @@ final class SafetyMutants {
     private static final String LAN = ", profile lan, packet 1400: ";
     private static final String FULL = LAN + "full 30% 4 at 1s for 20s";
     private static final String CUTS = LAN + "partition 50% at 1s for 8s; partition 30% out at 15s for 9s";
-    private static final String HEARSAY = ", profile hasty, packet 1400: "
+    private static final String FLAPPING_PARTITION = ", profile hasty, packet 1400: "
             + "flip 3s 1s partition 50% at 1s for 40s; delay uniform 0s 1s at 1s for 40s";
 
     /** Old messages arrive again, also about nodes that have left, died or moved since. */
@@ -85,7 +85,7 @@ final class SafetyMutants {
                 new Mutant(
                         "S5",
                         "an accusation of oneself is one like any other",
-                        replace("Intake.isSelf", FixedValue.value(false)),
+                        replace("MemberMessageRouter.isSelf", FixedValue.value(false)),
                         "nodes 8" + CUTS,
                         1),
                 new Mutant(
@@ -172,19 +172,19 @@ final class SafetyMutants {
                         "S16",
                         "every accusation is answered, also one that is new or passed on",
                         weave("RefutationRepeater.accused", MutantAdvice.Talkative.class),
-                        "nodes 8" + HEARSAY,
+                        "nodes 8" + FLAPPING_PARTITION,
                         3),
                 new Mutant(
                         "S16",
                         "accusers are answered twice",
                         weave("RefutationRepeater.tell", MutantAdvice.Insistent.class),
-                        "nodes 8" + HEARSAY,
+                        "nodes 8" + FLAPPING_PARTITION,
                         3),
                 new Mutant(
                         "S16",
                         "nodes that have not asked are corrected, too",
                         weave("RefutationRepeater.accused", MutantAdvice.Officious.class),
-                        "nodes 8" + HEARSAY,
+                        "nodes 8" + FLAPPING_PARTITION,
                         3),
                 new Mutant(
                         "S16",

@@ -44,8 +44,8 @@ enum Way {
     IDLE_CONNECTION(stub("Watches.keep")),
     PROBE_AFTER_CALL(stub("FailureDetector.probeNow")),
     MASS_FAILURE(stub("MassFailure.suspected")),
-    SECOND_OPINION(stub("DeathConfirmation.ask")),
-    HEARSAY(stub("StateReconciler.concerns")),
+    DEATH_CONFIRMATION(stub("DeathConfirmation.ask")),
+    STATE_RECONCILIATION(stub("StateReconciler.concerns")),
     ABSENCE(stub("AbsenceDetector.start")),
     QUESTION_TO_OWNER(stub("NameClaims.askOwner"));
 

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Timeout;
 /**
  * Prints the figures for the tables of ways in docs/design/news-and-failures.md. Each row runs a scenario with the same seeds
  * twice: with the whole engine, and with one {@link Way} switched off. The name of this class keeps it out of all builds; that page has
- * the command. {@code -Dways=HEARSAY|ABSENCE} selects rows by a regular expression.
+ * the command. {@code -Dways=HELPERS|ABSENCE} selects rows by a regular expression.
  */
 class WaysTable {
 
@@ -90,9 +90,9 @@ class WaysTable {
             new Row(Way.IDLE_CONNECTION, 4, new Trial(PODS, 16, "kill n1", 0, 5, AVOIDANCE)),
             new Row(Way.PROBE_AFTER_CALL, 10, new Trial(SERF, 30, "calls n1; kill n1", 0, 5, AGREEMENT)),
             new Row(Way.MASS_FAILURE, 10, new Trial(SERF, 60, "kill 33% silent", 0, 15, AGREEMENT)),
-            new Row(Way.SECOND_OPINION, 6, new Trial(SERF, 30, "partition 33% for 6s", 0, 20, WRONG_DEATHS)),
+            new Row(Way.DEATH_CONFIRMATION, 6, new Trial(SERF, 30, "partition 33% for 6s", 0, 20, WRONG_DEATHS)),
             new Row(
-                    Way.HEARSAY,
+                    Way.STATE_RECONCILIATION,
                     4,
                     new Trial(
                             SERF,

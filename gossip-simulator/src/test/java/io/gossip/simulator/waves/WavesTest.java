@@ -67,7 +67,7 @@ class WavesTest {
 
     @Test
     void callersAvoidADeafMemberWhileItIsDeafAndCallItAgainAfterwards() {
-        Row row = new Faulty(new Cluster(1, 0).formed(20)).run(Faulty.Kind.DEAF);
+        Row row = new FaultyMembers(new Cluster(1, 0).formed(20)).run(FaultyMembers.Kind.DEAF);
 
         assertThat(row.cells).containsEntry("healthy dead", "0");
         assertThat(Double.parseDouble(row.cells.get("called again"))).isBetween(1.0, 3.0);
@@ -79,7 +79,7 @@ class WavesTest {
     @Tag("slow")
     void deploymentsLeaveNothingBehind() {
         Cluster cluster = new Cluster(1, 0);
-        Row row = new Day(
+        Row row = new RepeatedDeployments(
                         cluster,
                         100,
                         () -> cluster.simulation.running().stream()
@@ -95,7 +95,7 @@ class WavesTest {
     @Test
     void aHeapThatKeepsGrowingMissesTheLimit() {
         AtomicLong heap = new AtomicLong();
-        Row row = new Day(new Cluster(1, 0), 5, () -> heap.addAndGet(1_000_000)).run(1);
+        Row row = new RepeatedDeployments(new Cluster(1, 0), 5, () -> heap.addAndGet(1_000_000)).run(1);
 
         assertThat(row.misses).containsExactly("5 members: 'heap, KB' grew 2.00 times, but the limit is 1.5");
     }

@@ -84,6 +84,8 @@ class JavadocTest {
             return message.startsWith("use of default constructor");
         }
         List<String> lines = Files.readAllLines(Path.of(diagnostic.getSource().toUri()));
-        return CONSTRUCTOR.matcher(lines.get((int) diagnostic.getLineNumber() - 1)).matches();
+        return CONSTRUCTOR
+                .matcher(lines.get((int) diagnostic.getLineNumber() - 1))
+                .matches();
     }
 }

@@ -195,10 +195,10 @@ public final class Downloads {
 
     private void retry() {
         nextRetry = null;
-        long patience = Math.max(TIMEOUT.toNanos(), config.streams().timeout().toNanos());
+        long maxAge = Math.max(TIMEOUT.toNanos(), config.streams().timeout().toNanos());
         long now = loop.nanoTime();
         missing.entrySet().stream()
-                .filter(search -> now - search.getValue().beganAt >= patience)
+                .filter(search -> now - search.getValue().beganAt >= maxAge)
                 .map(Map.Entry::getKey)
                 .toList()
                 .forEach(fingerprint -> end(fingerprint, Bytes.EMPTY));

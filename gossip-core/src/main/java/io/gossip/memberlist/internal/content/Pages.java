@@ -3,7 +3,7 @@ package io.gossip.memberlist.internal.content;
 import io.gossip.internal.ChainedProofs;
 import io.gossip.memberlist.MemberlistConfig;
 import io.gossip.memberlist.internal.link.StreamClient;
-import io.gossip.memberlist.internal.report.BadInput;
+import io.gossip.memberlist.internal.report.BadInputReporter;
 import io.gossip.memberlist.internal.table.MemberEntry;
 import io.gossip.memberlist.internal.table.MemberTable;
 import io.gossip.runtime.EventLoop;
@@ -30,7 +30,7 @@ public final class Pages implements Downloads.User {
 
     private final MemberTable table;
     private final Downloads downloads;
-    private final BadInput badInput;
+    private final BadInputReporter badInput;
     private final Predicate<String> keepsPages;
 
     /** {@code keepsPages} says whether the member with a name answers requests for the pages of others. */
@@ -39,7 +39,7 @@ public final class Pages implements Downloads.User {
             EventLoop loop,
             MemberTable table,
             Supplier<StreamClient> streams,
-            BadInput badInput,
+            BadInputReporter badInput,
             Predicate<String> keepsPages) {
         this.keepsPages = keepsPages;
         this.table = table;

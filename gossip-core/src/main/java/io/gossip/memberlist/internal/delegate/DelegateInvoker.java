@@ -10,7 +10,7 @@ import io.gossip.memberlist.Node;
 import io.gossip.memberlist.PingDelegate;
 import io.gossip.memberlist.internal.delegate.DelegateCalls.Question;
 import io.gossip.memberlist.internal.delegate.MemberChange.Kind;
-import io.gossip.memberlist.internal.report.BadInput;
+import io.gossip.memberlist.internal.report.BadInputReporter;
 import io.gossip.runtime.EventLoop;
 import io.gossip.runtime.Timer;
 import io.gossip.runtime.internal.Tasks;
@@ -49,10 +49,10 @@ public final class DelegateInvoker {
     private final Supplier<CompositeDelegate> delegates;
     private final EventDelegate watcher;
     private final DelegateCalls calls;
-    private final BadInput badInput;
+    private final BadInputReporter badInput;
     private final MemberlistMetrics metrics;
     private final EventLoop loop;
-    private final long patienceNanos;
+    private final long timeoutNanos;
     private final int maxPayloadBytes;
     private final Consumer<Node> onChange;
     private Consumer<String> onNewSnapshot = name -> {};
@@ -76,7 +76,7 @@ public final class DelegateInvoker {
             DelegateCalls calls,
             MemberlistConfig config,
             EventLoop loop,
-            BadInput badInput,
+            BadInputReporter badInput,
             MemberlistMetrics metrics) {
         this.delegates = delegates;
         this.watcher = watcher;
@@ -85,7 +85,7 @@ public final class DelegateInvoker {
         this.badInput = badInput;
         this.metrics = metrics;
         this.loop = loop;
-        this.patienceNanos = config.streams().timeout().toNanos() / 4;
+        this.timeoutNanos = config.streams().timeout().toNanos() / 4;
         this.maxPayloadBytes = Math.min(
                 config.framing().limits().payloadBytes(), config.gossip().packetSize() / 2);
     }
@@ -275,7 +275,7 @@ public final class DelegateInvoker {
             return false;
         }
         if (!answer.given) {
-            answer.patience = loop.schedule(patienceNanos, () -> answer.give(question.fallback()));
+            answer.timeout = loop.schedule(timeoutNanos, () -> answer.give(question.fallback()));
         }
         return true;
     }
@@ -309,7 +309,7 @@ public final class DelegateInvoker {
     private final class FirstAnswer<T> {
         private final Consumer<T> then;
         private boolean given;
-        private @Nullable Timer patience;
+        private @Nullable Timer timeout;
 
         FirstAnswer(Consumer<T> then) {
             this.then = then;
@@ -318,7 +318,7 @@ public final class DelegateInvoker {
         void give(T answer) {
             if (!given) {
                 given = true;
-                Tasks.cancel(patience);
+                Tasks.cancel(timeout);
                 if (!closed) {
                     then.accept(answer);
                 }

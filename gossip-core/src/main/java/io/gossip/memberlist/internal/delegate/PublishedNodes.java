@@ -17,9 +17,9 @@ public final class PublishedNodes {
     private NamedList<Node> members = new NamedList<>(List.of(), Node::name);
 
     /** Must be created before the node starts. */
-    public PublishedNodes(MemberTable table, DelegateInvoker application) {
+    public PublishedNodes(MemberTable table, DelegateInvoker invoker) {
         this.table = table;
-        application.onNewSnapshot(changed::add);
+        invoker.onNewSnapshot(changed::add);
     }
 
     /** All members, alive or suspect, including this node. */

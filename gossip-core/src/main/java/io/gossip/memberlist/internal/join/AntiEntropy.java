@@ -8,7 +8,7 @@ import io.gossip.memberlist.internal.link.StreamClient;
 import io.gossip.memberlist.internal.link.StreamClient.Pinged;
 import io.gossip.memberlist.internal.proof.Proofs;
 import io.gossip.memberlist.internal.report.Warnings;
-import io.gossip.memberlist.internal.swim.Intake;
+import io.gossip.memberlist.internal.swim.MemberMessageRouter;
 import io.gossip.memberlist.internal.swim.OwnState;
 import io.gossip.memberlist.internal.swim.StateReconciler;
 import io.gossip.memberlist.internal.table.MemberEntry;
@@ -72,12 +72,12 @@ public final class AntiEntropy implements MemberTable.Listener {
     private final MemberlistConfig config;
     private final EventLoop loop;
     private final MemberTable table;
-    private final Intake intake;
+    private final MemberMessageRouter router;
     private final OwnState own;
     private final Proofs proofs;
     private final StateReconciler reconciler;
     private final AbsenceDetector absence;
-    private final DelegateInvoker application;
+    private final DelegateInvoker invoker;
     private final StreamClient streams;
     private final MemberlistMetrics metrics;
     private final RandomGenerator random;
@@ -93,12 +93,12 @@ public final class AntiEntropy implements MemberTable.Listener {
             MemberlistConfig config,
             EventLoop loop,
             MemberTable table,
-            Intake intake,
+            MemberMessageRouter router,
             OwnState own,
             Proofs proofs,
             StateReconciler reconciler,
             AbsenceDetector absence,
-            DelegateInvoker application,
+            DelegateInvoker invoker,
             StreamClient streams,
             MemberlistMetrics metrics,
             RandomGenerator random,
@@ -107,12 +107,12 @@ public final class AntiEntropy implements MemberTable.Listener {
         this.config = config;
         this.loop = loop;
         this.table = table;
-        this.intake = intake;
+        this.router = router;
         this.own = own;
         this.reconciler = reconciler;
         this.absence = absence;
         this.proofs = proofs;
-        this.application = application;
+        this.invoker = invoker;
         this.streams = streams;
         this.metrics = metrics;
         this.random = random;
@@ -163,7 +163,7 @@ public final class AntiEntropy implements MemberTable.Listener {
     }
 
     private void localState(boolean join, long keptBytes, BooleanSupplier longProofs, Consumer<PushPull> then) {
-        application.localState(
+        invoker.localState(
                 join,
                 keptBytes,
                 added -> absence.withKnownNodes(
@@ -198,8 +198,8 @@ public final class AntiEntropy implements MemberTable.Listener {
         String incompatibility = VersionCheck.incompatibility(theirs.nodes(), table.entries());
         if (incompatibility != null) {
             done.accept(incompatibility);
-        } else if (join && application.filtersMerges()) {
-            application.merge(theirs.nodes(), admitted -> {
+        } else if (join && invoker.filtersMerges()) {
+            invoker.merge(theirs.nodes(), admitted -> {
                 // The members may have changed while the application decided.
                 String newIncompatibility = VersionCheck.incompatibility(theirs.nodes(), table.entries());
                 if (!admitted) {
@@ -224,16 +224,16 @@ public final class AntiEntropy implements MemberTable.Listener {
         }
         Runnable merged = () -> {
             if (!theirs.userState().isEmpty()) {
-                application.mergeRemoteState(from, theirs.userState(), join);
+                invoker.mergeRemoteState(from, theirs.userState(), join);
             }
             done.accept(null);
         };
         if (reconciler.concerns(theirs.nodes())) {
-            intake.mergeChecked(theirs.nodes(), merged);
+            router.mergeChecked(theirs.nodes(), merged);
         } else if (join && knowsNoOther() && isCommonKnowledge(theirs.nodes())) {
-            intake.mergeQuietly(theirs.nodes(), merged);
+            router.mergeQuietly(theirs.nodes(), merged);
         } else {
-            intake.merge(theirs.nodes(), merged);
+            router.merge(theirs.nodes(), merged);
         }
     }
 

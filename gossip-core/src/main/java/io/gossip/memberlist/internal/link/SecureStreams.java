@@ -2,7 +2,7 @@ package io.gossip.memberlist.internal.link;
 
 import io.gossip.internal.Access;
 import io.gossip.internal.ConnectListener;
-import io.gossip.memberlist.internal.report.BadInput;
+import io.gossip.memberlist.internal.report.BadInputReporter;
 import io.gossip.memberlist.internal.table.MemberEntry;
 import io.gossip.runtime.EventLoop;
 import io.gossip.transport.Connection;
@@ -38,7 +38,7 @@ public final class SecureStreams {
     private final StreamFraming framingInsideTls;
     private final Function<InetSocketAddress, @Nullable MemberEntry> members;
     private final @Nullable PacketKeys keys;
-    private final BadInput badInput;
+    private final BadInputReporter badInput;
 
     /**
      * Creates the streams of a node.
@@ -54,7 +54,7 @@ public final class SecureStreams {
             RandomGenerator nonces,
             Function<InetSocketAddress, @Nullable MemberEntry> members,
             @Nullable PacketKeys keys,
-            BadInput badInput) {
+            BadInputReporter badInput) {
         this.loop = loop;
         this.transport = transport;
         this.config = config;

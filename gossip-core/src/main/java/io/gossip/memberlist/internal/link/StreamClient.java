@@ -2,7 +2,7 @@ package io.gossip.memberlist.internal.link;
 
 import io.gossip.memberlist.MemberlistConfig;
 import io.gossip.memberlist.MemberlistMetrics;
-import io.gossip.memberlist.internal.report.BadInput;
+import io.gossip.memberlist.internal.report.BadInputReporter;
 import io.gossip.memberlist.internal.report.Warnings;
 import io.gossip.runtime.EventLoop;
 import io.gossip.runtime.LogLimiter;
@@ -70,10 +70,10 @@ public final class StreamClient {
 
     private final EventLoop loop;
     private final SecureStreams streams;
-    private final BadInput badInput;
+    private final BadInputReporter badInput;
     private final MemberlistMetrics metrics;
 
-    public StreamClient(EventLoop loop, SecureStreams streams, BadInput badInput, MemberlistMetrics metrics) {
+    public StreamClient(EventLoop loop, SecureStreams streams, BadInputReporter badInput, MemberlistMetrics metrics) {
         this.loop = loop;
         this.streams = streams;
         this.badInput = badInput;
@@ -83,7 +83,8 @@ public final class StreamClient {
     /** Opens streams for a program that has no node. */
     public static StreamClient withoutNode(
             MemberlistConfig config, EventLoop loop, Transport transport, RandomGenerator nonces) {
-        BadInput badInput = new BadInput(new Warnings(loop), new LogLimiter(loop), MemberlistMetrics.NONE);
+        BadInputReporter badInput =
+                new BadInputReporter(new Warnings(loop), new LogLimiter(loop), MemberlistMetrics.NONE);
         SecureStreams secured = new SecureStreams(
                 loop,
                 transport,

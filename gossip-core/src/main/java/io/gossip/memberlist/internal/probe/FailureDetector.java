@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * sections 8.1 and 8.2).
  *
  * <p>If each node chose on its own, a member could go unprobed for many seconds. So the calendar says whose
- * {@linkplain Ring#inTurn turn} it is, and every member is probed once in each interval
+ * {@linkplain MemberRing#inTurn turn} it is, and every member is probed once in each interval
  * ({@link Refinement#SHARED_SCHEDULE}). Nothing else in failure detection depends on the calendar: where clocks or member lists differ,
  * the choices are as independent as in SWIM.
  *
@@ -40,7 +40,7 @@ public final class FailureDetector {
     private final long intervalNanos;
     private final long reapAfterNanos;
     private final boolean sharesSchedule;
-    private final Ring ring;
+    private final MemberRing ring;
     private final MassFailure massFailure;
     private long turn;
     private long turnOfCalendar;
@@ -59,7 +59,7 @@ public final class FailureDetector {
         this.intervalNanos = tools.config().probing().interval().toNanos();
         this.reapAfterNanos = tools.config().gossip().toTheDead().toNanos();
         this.sharesSchedule = tools.config().has(Refinement.SHARED_SCHEDULE);
-        this.ring = new Ring(tools.config().name());
+        this.ring = new MemberRing(tools.config().name());
         this.massFailure = new MassFailure(tools, ring, target -> probeOutOfTurn(target, false));
         this.turn = random.nextInt();
         tools.table().listen(ring);

@@ -5,7 +5,7 @@ import io.gossip.memberlist.ProbeConfig;
 import io.gossip.memberlist.Refinement;
 import io.gossip.memberlist.internal.link.PacketSender;
 import io.gossip.memberlist.internal.link.PendingAcks;
-import io.gossip.memberlist.internal.report.BadInput;
+import io.gossip.memberlist.internal.report.BadInputReporter;
 import io.gossip.memberlist.internal.table.MemberEntry;
 import io.gossip.memberlist.internal.table.MemberTable;
 import io.gossip.memberlist.internal.table.PortMask;
@@ -45,7 +45,7 @@ public final class IndirectPings {
     private final PortMask ports;
     private final PendingAcks pendingAcks;
     private final PacketSender sender;
-    private final BadInput badInput;
+    private final BadInputReporter badInput;
     private int pending;
 
     public IndirectPings(
@@ -55,7 +55,7 @@ public final class IndirectPings {
             PortMask ports,
             PendingAcks pendingAcks,
             PacketSender sender,
-            BadInput badInput) {
+            BadInputReporter badInput) {
         this.loop = loop;
         this.timeoutNanos = config.probing().timeout().toNanos();
         this.nackNanos = config.has(Refinement.NACK_IN_TIME) ? inTimeNanos(config.probing()) : timeoutNanos;

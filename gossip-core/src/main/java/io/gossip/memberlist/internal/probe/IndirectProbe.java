@@ -54,7 +54,7 @@ final class IndirectProbe {
     /** May become true during a request: if its packet carries the last copy of this node's leave, the node shuts down. */
     private boolean ended;
 
-    /** Creates an inquiry whose helpers forward the target's ack with the given number. */
+    /** Creates an indirect probe whose helpers forward the target's ack with the given number. */
     IndirectProbe(Probe.Tools tools, MemberEntry target, long sequence) {
         this.tools = tools;
         this.target = target;

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * Searches for the rest of a mass failure, such as the loss of a zone. Failed members miss their turns to probe, so some of them would go
  * unnoticed for many seconds.
  *
- * <p>When many members are suspected, each node pings its successors in the {@link Ring}, one after another, until two have answered. So
+ * <p>When many members are suspected, each node pings its successors in the {@link MemberRing}, one after another, until two have answered. So
  * two nodes look at every member, whatever their clocks say, for two or three pings each. Those that did not answer get an ordinary probe.
  *
  * <p>That probe waits until a later successor has answered promptly. A node that is slow or cut off gets no such answer, and would otherwise
@@ -44,7 +44,7 @@ final class MassFailure implements MemberTable.Listener, PendingAcks.Listener {
 
     private final Probe.Tools tools;
     private final EventLoop loop;
-    private final Ring ring;
+    private final MemberRing ring;
     private final Consumer<MemberEntry> prober;
 
     /** The successors that were pinged since the last answer. */
@@ -57,7 +57,7 @@ final class MassFailure implements MemberTable.Listener, PendingAcks.Listener {
     private @Nullable OpenProbe open;
     private @Nullable Timer next;
 
-    MassFailure(Probe.Tools tools, Ring ring, Consumer<MemberEntry> prober) {
+    MassFailure(Probe.Tools tools, MemberRing ring, Consumer<MemberEntry> prober) {
         this.tools = tools;
         this.loop = tools.loop();
         this.ring = ring;

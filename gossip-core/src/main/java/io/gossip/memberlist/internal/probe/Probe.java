@@ -103,7 +103,7 @@ public final class Probe implements PendingAcks.Listener, Transport.SendListener
             EventLoop loop,
             MemberTable table,
             Membership membership,
-            DelegateInvoker application,
+            DelegateInvoker invoker,
             LocalHealth health,
             PendingAcks pendingAcks,
             HelperSelection helpers,
@@ -220,7 +220,7 @@ public final class Probe implements PendingAcks.Listener, Transport.SendListener
     public void acked(Ack ack) {
         tools.onAnswer().accept(target, begunAt);
         if (timer != null && !othersAsked) { // the ack may arrive before the ping is reported as sent
-            tools.application().pingCompleted(target.snapshot(), loop().nanoTime() - startedAt, ack.payload());
+            tools.invoker().pingCompleted(target.snapshot(), loop().nanoTime() - startedAt, ack.payload());
         }
         acked = true;
         if (refused) {

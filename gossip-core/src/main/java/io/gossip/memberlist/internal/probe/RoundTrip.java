@@ -50,11 +50,11 @@ public final class RoundTrip implements PendingAcks.Listener, Transport.SendList
 
     public void start() {
         tools.pendingAcks().register(sequence, this);
-        Duration patience = tools.config().probing().timeout();
-        timeout = tools.loop().schedule(patience.toNanos(), () -> {
+        Duration maxWait = tools.config().probing().timeout();
+        timeout = tools.loop().schedule(maxWait.toNanos(), () -> {
             decide();
             listener.failed(new TimeoutException("'" + Printable.of(name) + "' at " + Address.of(to)
-                    + " did not answer within " + patience.toMillis() + " ms"));
+                    + " did not answer within " + maxWait.toMillis() + " ms"));
         });
         tools.sender().send(new Ping(sequence, name, null, tools.config().name()), to, this);
     }

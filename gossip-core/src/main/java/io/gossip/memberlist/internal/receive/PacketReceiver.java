@@ -10,8 +10,8 @@ import io.gossip.memberlist.internal.link.PacketSender;
 import io.gossip.memberlist.internal.link.PendingAcks;
 import io.gossip.memberlist.internal.probe.IndirectPings;
 import io.gossip.memberlist.internal.proof.Proofs;
-import io.gossip.memberlist.internal.report.BadInput;
-import io.gossip.memberlist.internal.swim.Intake;
+import io.gossip.memberlist.internal.report.BadInputReporter;
+import io.gossip.memberlist.internal.swim.MemberMessageRouter;
 import io.gossip.memberlist.internal.swim.OwnState;
 import io.gossip.memberlist.internal.swim.RefutationRepeater;
 import io.gossip.memberlist.internal.table.MemberTable;
@@ -56,7 +56,7 @@ public final class PacketReceiver implements PacketFraming.Sink {
     private final MemberTable table;
     private final PortMask ports;
     private final Proofs proofs;
-    private final Intake intake;
+    private final MemberMessageRouter router;
     private final OwnState own;
     private final PendingAcks pendingAcks;
     private final IndirectPings indirectPings;
@@ -65,9 +65,9 @@ public final class PacketReceiver implements PacketFraming.Sink {
     private final @Nullable MissingKeys missingKeys;
     private final @Nullable PacketKeys packetKeys;
     private final PacketSender sender;
-    private final RefutationRepeater corrections;
-    private final DelegateInvoker application;
-    private final BadInput badInput;
+    private final RefutationRepeater refutationRepeater;
+    private final DelegateInvoker invoker;
+    private final BadInputReporter badInput;
     private final MemberlistMetrics metrics;
     private InetSocketAddress source = new InetSocketAddress(0);
 
@@ -84,7 +84,7 @@ public final class PacketReceiver implements PacketFraming.Sink {
             MemberTable table,
             PortMask ports,
             Proofs proofs,
-            Intake intake,
+            MemberMessageRouter router,
             OwnState own,
             PendingAcks pendingAcks,
             IndirectPings indirectPings,
@@ -93,9 +93,9 @@ public final class PacketReceiver implements PacketFraming.Sink {
             @Nullable MissingKeys missingKeys,
             @Nullable PacketKeys packetKeys,
             PacketSender sender,
-            RefutationRepeater corrections,
-            DelegateInvoker application,
-            BadInput badInput,
+            RefutationRepeater refutationRepeater,
+            DelegateInvoker invoker,
+            BadInputReporter badInput,
             MemberlistMetrics metrics) {
         this.admission = config.admission();
         this.acceptsUnencrypted = !config.framing().verifyIncoming();
@@ -104,7 +104,7 @@ public final class PacketReceiver implements PacketFraming.Sink {
         this.table = table;
         this.ports = ports;
         this.proofs = proofs;
-        this.intake = intake;
+        this.router = router;
         this.own = own;
         this.pendingAcks = pendingAcks;
         this.indirectPings = indirectPings;
@@ -113,8 +113,8 @@ public final class PacketReceiver implements PacketFraming.Sink {
         this.missingKeys = missingKeys;
         this.packetKeys = packetKeys;
         this.sender = sender;
-        this.corrections = corrections;
-        this.application = application;
+        this.refutationRepeater = refutationRepeater;
+        this.invoker = invoker;
         this.badInput = badInput;
         this.metrics = metrics;
     }
@@ -132,7 +132,7 @@ public final class PacketReceiver implements PacketFraming.Sink {
         source = from;
         unread = senderWasAsked || closed ? null : packet;
         misdirected = false;
-        corrections.nextPacket();
+        refutationRepeater.nextPacket();
         framing.open(packet, this);
         unread = null;
     }
@@ -166,13 +166,13 @@ public final class PacketReceiver implements PacketFraming.Sink {
         } else if (message instanceof Alive alive) {
             admit(alive);
         } else if (message instanceof Suspect suspect) {
-            corrections.accused(source, suspect.node(), suspect.incarnation(), suspect.from());
-            intake.suspect(suspect);
+            refutationRepeater.accused(source, suspect.node(), suspect.incarnation(), suspect.from());
+            router.suspect(suspect);
         } else if (message instanceof Dead dead) {
-            corrections.accused(source, dead.node(), dead.incarnation(), dead.from());
-            intake.dead(dead);
+            refutationRepeater.accused(source, dead.node(), dead.incarnation(), dead.from());
+            router.dead(dead);
         } else if (message instanceof User user) {
-            application.deliver(source, user.payload());
+            invoker.deliver(source, user.payload());
         } else if (message instanceof IndirectPing request) {
             indirectPings.serve(source, request);
         } else if (message instanceof Nack nack) {
@@ -197,9 +197,9 @@ public final class PacketReceiver implements PacketFraming.Sink {
      */
     private void admit(Alive alive) {
         if (admission.allows(source.getAddress())) {
-            corrections.announced(ports.complete(alive));
+            refutationRepeater.announced(ports.complete(alive));
             proofs.heard(alive, source);
-            intake.alive(alive);
+            router.alive(alive);
         } else {
             badInput.refused(source, "announcement", "it comes from none of the allowedNetworks");
         }
@@ -220,8 +220,8 @@ public final class PacketReceiver implements PacketFraming.Sink {
             return;
         }
         InetSocketAddress replyTo = table.replyAddress(source, ping.source(), ping.sourceNode());
-        sender.send(new Ack(ping.sequence(), application.ackPayload()), replyTo, PacketSender.NO_LISTENER);
-        corrections.pinged(ping, replyTo);
+        sender.send(new Ack(ping.sequence(), invoker.ackPayload()), replyTo, PacketSender.NO_LISTENER);
+        refutationRepeater.pinged(ping, replyTo);
         pinged.accept(ping.sourceNode());
         if (!ping.node().isEmpty()
                 && !ping.sourceNode().isEmpty()

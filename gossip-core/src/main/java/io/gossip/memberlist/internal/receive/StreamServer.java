@@ -7,7 +7,7 @@ import io.gossip.memberlist.internal.delegate.DelegateInvoker;
 import io.gossip.memberlist.internal.join.AntiEntropy;
 import io.gossip.memberlist.internal.link.SecureStreams;
 import io.gossip.memberlist.internal.link.StreamClient;
-import io.gossip.memberlist.internal.report.BadInput;
+import io.gossip.memberlist.internal.report.BadInputReporter;
 import io.gossip.memberlist.internal.watch.HeldStreams;
 import io.gossip.runtime.EventLoop;
 import io.gossip.runtime.Printable;
@@ -62,8 +62,8 @@ public final class StreamServer {
     private final SecureStreams streams;
     private final AntiEntropy antiEntropy;
     private final ContentServer content;
-    private final DelegateInvoker application;
-    private final BadInput badInput;
+    private final DelegateInvoker invoker;
+    private final BadInputReporter badInput;
     private final MemberlistMetrics metrics;
     private final HeldStreams heldStreams;
     private int sessions;
@@ -83,8 +83,8 @@ public final class StreamServer {
             SecureStreams streams,
             AntiEntropy antiEntropy,
             ContentServer content,
-            DelegateInvoker application,
-            BadInput badInput,
+            DelegateInvoker invoker,
+            BadInputReporter badInput,
             MemberlistMetrics metrics) {
         this.answersTo = answersTo;
         this.config = config;
@@ -93,7 +93,7 @@ public final class StreamServer {
         this.streams = streams;
         this.antiEntropy = antiEntropy;
         this.content = content;
-        this.application = application;
+        this.invoker = invoker;
         this.badInput = badInput;
         this.metrics = metrics;
         this.heldStreams = new HeldStreams(loop, badInput);
@@ -278,7 +278,7 @@ public final class StreamServer {
                 }
             } else if (request instanceof User user) {
                 if (!user.payload().isEmpty()) {
-                    application.deliver(connection.remoteAddress(), user.payload());
+                    invoker.deliver(connection.remoteAddress(), user.payload());
                 }
             } else {
                 badInput.refused(connection.remoteAddress(), "stream", "it contains no request");

@@ -1,5 +1,5 @@
 /**
- * Tells operators about problems: warnings, rejected input and metrics. Start at {@code BadInput}, which counts and logs what a node
+ * Tells operators about problems: warnings, rejected input and metrics. Start at {@code BadInputReporter}, which counts and logs what a node
  * drops.
  */
 @NullMarked

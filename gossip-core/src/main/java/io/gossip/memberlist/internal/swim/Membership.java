@@ -29,7 +29,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The rules by which a message about a node changes what is known about it (protocol reference, section 7). This is the only
- * class that changes a {@link MemberEntry}. Messages from the network reach it through {@link Intake}.
+ * class that changes a {@link MemberEntry}. Messages from the network reach it through {@link MemberMessageRouter}.
  *
  * <p>At the same incarnation, the worse state wins: alive &lt; suspect &lt; dead. Only the node itself increases its
  * incarnation, by announcing itself again, which refutes what other nodes claim about it. A suspicion at a higher
@@ -77,9 +77,9 @@ public final class Membership {
     private final EventLoop loop;
     private final MemberTable table;
     private final BroadcastQueue broadcasts;
-    private final DelegateInvoker application;
+    private final DelegateInvoker invoker;
     private final MessageValidator validator;
-    private final Admission admission;
+    private final AdmissionCheck admission;
     private final NameClaims claims;
     private final DeathConfirmation deathConfirmation;
     private final Proofs proofs;
@@ -91,9 +91,9 @@ public final class Membership {
             EventLoop loop,
             MemberTable table,
             BroadcastQueue broadcasts,
-            DelegateInvoker application,
+            DelegateInvoker invoker,
             MessageValidator validator,
-            Admission admission,
+            AdmissionCheck admission,
             NameClaims claims,
             DeathConfirmation deathConfirmation,
             Proofs proofs,
@@ -102,7 +102,7 @@ public final class Membership {
         this.loop = loop;
         this.table = table;
         this.broadcasts = broadcasts;
-        this.application = application;
+        this.invoker = invoker;
         this.validator = validator;
         this.admission = admission;
         this.claims = claims;
@@ -119,7 +119,7 @@ public final class Membership {
                 MemberEntry entry = add(message);
                 entry.incarnation(message.incarnation());
                 table.changeState(entry, NodeState.ALIVE, loop.nanoTime());
-                application.changed(Kind.JOINED, entry.snapshot());
+                invoker.changed(Kind.JOINED, entry.snapshot());
             }
         }
     }
@@ -167,7 +167,7 @@ public final class Membership {
             broadcast(message.node(), proofs.forGossip(message), sent);
         }
         Kind ofMember = metaChanged ? Kind.UPDATED : Kind.REANNOUNCED;
-        application.changed(before.isMember() ? ofMember : Kind.JOINED, entry.snapshot());
+        invoker.changed(before.isMember() ? ofMember : Kind.JOINED, entry.snapshot());
     }
 
     /** Applies this node's refutation, which changes nothing but its incarnation (section 7.6). */
@@ -176,7 +176,7 @@ public final class Membership {
         self.incarnation(incarnation);
         storeProof(self, proofs.prove(self.announcement()));
         broadcast(self.name, proofs.forGossip(self.announcement()), NOTHING);
-        application.changed(Kind.REANNOUNCED, self.snapshot());
+        invoker.changed(Kind.REANNOUNCED, self.snapshot());
     }
 
     /** Keeps this node out of the states that it sends, until it announces itself again. */
@@ -224,7 +224,7 @@ public final class Membership {
         long untilVerdict = REFUSAL_INTERVALS * config.probing().interval().toNanos();
         entry.refusedUntil(loop.schedule(untilVerdict, () -> {
             entry.forgetReporters();
-            application.changed(Kind.REANNOUNCED, entry.snapshot());
+            invoker.changed(Kind.REANNOUNCED, entry.snapshot());
         }));
         entry.reportedBy(notice.from());
         log.debug(
@@ -235,7 +235,7 @@ public final class Membership {
             // Without a name, so that it does not replace other queued updates about this node.
             broadcasts.add(null, notice, NOTHING);
         }
-        application.changed(Kind.REFUSED, entry.snapshot());
+        invoker.changed(Kind.REFUSED, entry.snapshot());
     }
 
     /** Applies a suspect message (section 7.4). */
@@ -248,7 +248,7 @@ public final class Membership {
     }
 
     /** Applies a suspicion from another node's state. It makes the suspect refute, but is no observation that could confirm a suspicion. */
-    void suspectByHearsay(Suspect message) {
+    void suspectSecondHand(Suspect message) {
         MemberEntry entry = table.get(message.node());
         if (entry == null
                 || entry.suspicion() == null
@@ -272,7 +272,7 @@ public final class Membership {
         boolean later = message.incarnation() > entry.incarnation() && config.has(Refinement.LATER_SUSPICION_IS_NEW);
         if (running != null && !later) {
             entry.reportedBy(reporter);
-            application.reportedAgain(entry.name);
+            invoker.reportedAgain(entry.name);
             if (running.confirm(message.from())) {
                 broadcast(message.node(), message, NOTHING);
             }
@@ -291,7 +291,7 @@ public final class Membership {
         entry.incarnation(message.incarnation());
         entry.reportedBy(reporter);
         table.changeState(entry, NodeState.SUSPECT, loop.nanoTime());
-        application.changed(Kind.SUSPECTED, entry.snapshot());
+        invoker.changed(Kind.SUSPECTED, entry.snapshot());
         entry.suspicion(suspicionOf(entry, message.from(), expected));
         log.debug("'{}' suspected by '{}'", Printable.of(message.node()), Printable.of(message.from()));
     }
@@ -329,7 +329,7 @@ public final class Membership {
         entry.suspicion(null);
         table.changeState(entry, state, loop.nanoTime());
         expectFewerConfirmations();
-        application.changed(Kind.LEFT, entry.snapshot());
+        invoker.changed(Kind.LEFT, entry.snapshot());
     }
 
     /** Suspects a member that does not answer and that another node does not list. Nodes that have forgotten it cannot confirm that. */

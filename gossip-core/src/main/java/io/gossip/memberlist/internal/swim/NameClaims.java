@@ -55,7 +55,7 @@ public final class NameClaims implements MemberTable.Listener {
     private final MemberTable table;
     private final PacketSender sender;
     private final LivenessCheck livenessCheck;
-    private final DelegateInvoker application;
+    private final DelegateInvoker invoker;
     private final Warnings warnings;
     private final LogLimiter limiter;
 
@@ -74,14 +74,14 @@ public final class NameClaims implements MemberTable.Listener {
             MemberTable table,
             PacketSender sender,
             LivenessCheck livenessCheck,
-            DelegateInvoker application,
+            DelegateInvoker invoker,
             Warnings warnings) {
         this.config = config;
         this.loop = loop;
         this.table = table;
         this.sender = sender;
         this.livenessCheck = livenessCheck;
-        this.application = application;
+        this.invoker = invoker;
         this.warnings = warnings;
         this.limiter = new LogLimiter(loop);
         table.listen(this);
@@ -110,7 +110,7 @@ public final class NameClaims implements MemberTable.Listener {
                         Printable.of(owner.name),
                         owner.address(),
                         claim.address()));
-        application.conflict(owner.snapshot(), claim);
+        invoker.conflict(owner.snapshot(), claim);
     }
 
     /** Whether another node may take over the name now. */

@@ -18,15 +18,15 @@ public final class OwnMeta {
 
     private final MemberlistConfig config;
     private final Address address;
-    private final DelegateInvoker application;
+    private final DelegateInvoker invoker;
     private final PacketSender sender;
     private final Proofs proofs;
 
     public OwnMeta(
-            MemberlistConfig config, Address address, DelegateInvoker application, PacketSender sender, Proofs proofs) {
+            MemberlistConfig config, Address address, DelegateInvoker invoker, PacketSender sender, Proofs proofs) {
         this.config = config;
         this.address = address;
-        this.application = application;
+        this.invoker = invoker;
         this.sender = sender;
         this.proofs = proofs;
     }
@@ -80,7 +80,7 @@ public final class OwnMeta {
     }
 
     private Bytes ask() {
-        Bytes meta = application.meta();
+        Bytes meta = invoker.meta();
         if (meta.length() > MemberlistNode.META_LIMIT) {
             throw new ConfigurationException(
                     "meta", meta.length() + " bytes", "at most " + MemberlistNode.META_LIMIT + " bytes");

@@ -1,7 +1,7 @@
 package io.gossip.memberlist.internal.table;
 
 import io.gossip.memberlist.AdmissionConfig;
-import io.gossip.memberlist.internal.report.BadInput;
+import io.gossip.memberlist.internal.report.BadInputReporter;
 import io.gossip.wire.Message;
 import io.gossip.wire.Message.Alive;
 import java.net.InetAddress;
@@ -29,9 +29,9 @@ public final class MessageValidator {
 
     private final AdmissionConfig config;
     private final MemberTable table;
-    private final BadInput badInput;
+    private final BadInputReporter badInput;
 
-    public MessageValidator(AdmissionConfig config, MemberTable table, BadInput badInput) {
+    public MessageValidator(AdmissionConfig config, MemberTable table, BadInputReporter badInput) {
         this.config = config;
         this.table = table;
         this.badInput = badInput;

@@ -1,7 +1,7 @@
 package io.gossip.memberlist.internal.watch;
 
 import io.gossip.internal.Holdable;
-import io.gossip.memberlist.internal.report.BadInput;
+import io.gossip.memberlist.internal.report.BadInputReporter;
 import io.gossip.runtime.EventLoop;
 import io.gossip.runtime.Timer;
 import io.gossip.transport.Connection;
@@ -32,10 +32,10 @@ public final class HeldStreams {
     public static final Bytes HELD = Bytes.of(new byte[] {1});
 
     private final EventLoop loop;
-    private final BadInput badInput;
+    private final BadInputReporter badInput;
     private int streams;
 
-    public HeldStreams(EventLoop loop, BadInput badInput) {
+    public HeldStreams(EventLoop loop, BadInputReporter badInput) {
         this.loop = loop;
         this.badInput = badInput;
     }

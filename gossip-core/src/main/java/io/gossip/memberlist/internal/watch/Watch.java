@@ -5,7 +5,7 @@ import io.gossip.memberlist.internal.link.PendingAcks;
 import io.gossip.memberlist.internal.link.SecureStreams;
 import io.gossip.memberlist.internal.probe.FailureDetector;
 import io.gossip.memberlist.internal.probe.Probe;
-import io.gossip.memberlist.internal.report.BadInput;
+import io.gossip.memberlist.internal.report.BadInputReporter;
 import io.gossip.memberlist.internal.table.MemberEntry;
 import io.gossip.runtime.EventLoop;
 import io.gossip.runtime.Timer;
@@ -81,7 +81,7 @@ final class Watch implements WatchStream.Listener {
             Probe.Tools probing,
             FailureDetector detector,
             SecureStreams streams,
-            BadInput badInput,
+            BadInputReporter badInput,
             GoneMembers gone,
             RandomGenerator random) {}
 

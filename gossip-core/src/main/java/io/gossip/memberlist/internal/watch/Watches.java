@@ -6,7 +6,7 @@ import io.gossip.memberlist.Node;
 import io.gossip.memberlist.internal.link.SecureStreams;
 import io.gossip.memberlist.internal.probe.FailureDetector;
 import io.gossip.memberlist.internal.probe.Probe;
-import io.gossip.memberlist.internal.report.BadInput;
+import io.gossip.memberlist.internal.report.BadInputReporter;
 import io.gossip.memberlist.internal.table.MemberEntry;
 import io.gossip.runtime.EventLoop;
 import io.gossip.runtime.Timer;
@@ -59,7 +59,7 @@ public final class Watches implements ProcessWatch {
             Probe.Tools node,
             FailureDetector detector,
             SecureStreams streams,
-            BadInput badInput,
+            BadInputReporter badInput,
             RandomGenerator random) {
         this.node = node;
         this.loop = node.loop();

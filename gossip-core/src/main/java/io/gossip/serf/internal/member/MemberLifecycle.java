@@ -61,7 +61,7 @@ public final class MemberLifecycle implements EventDelegate {
     private static final long FLAP_NANOS = Duration.ofMinutes(1).toNanos();
 
     /** How many members that have left stay until their timeout, in a cluster of any size. */
-    private static final int FEWEST_LEFT = 50;
+    private static final int MIN_LEFT = 50;
 
     /** In a large cluster, one of them stays for this many present members. */
     private static final int PRESENT_PER_LEFT = 4;
@@ -427,7 +427,7 @@ public final class MemberLifecycle implements EventDelegate {
         List<MemberRow> left = members.gone().stream()
                 .filter(row -> row.status == MemberStatus.LEFT)
                 .toList();
-        int kept = Math.max(FEWEST_LEFT, members.presentOthers() / PRESENT_PER_LEFT);
+        int kept = Math.max(MIN_LEFT, members.presentOthers() / PRESENT_PER_LEFT);
         left.stream()
                 .limit(Math.max(0, left.size() - kept))
                 .filter(row -> !isRecent.test(row.name))

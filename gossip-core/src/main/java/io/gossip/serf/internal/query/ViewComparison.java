@@ -90,7 +90,7 @@ public final class ViewComparison {
     private boolean sampling;
 
     /**
-     * Creates the views of one node.
+     * Creates the comparison for one node.
      *
      * @param queries asks other members
      * @param health the local health score

@@ -76,7 +76,7 @@ class AbsenceDetectorTest {
     @Test
     void gossipFromBeforeALongPauseIsNeitherBelievedNorPassedOn() {
         rig.virtualLoop.pause();
-        rig.intake.alive(alive("d", 1));
+        rig.router.alive(alive("d", 1));
         b.tells(alive("e", 1));
         rig.time.advance(Duration.ofMinutes(5));
         b.heard.clear();

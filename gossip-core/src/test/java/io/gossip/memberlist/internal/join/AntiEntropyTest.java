@@ -71,13 +71,13 @@ class AntiEntropyTest {
 
     @Test
     void sendsAllKnownNodesIncludingDepartedOnesAndItself() {
-        rig.intake.alive(alive("b", 2, "web"));
-        rig.intake.alive(alive("c", 1));
-        rig.intake.suspect(suspect("c", 3, "b"));
-        rig.intake.alive(alive("d", 1));
-        rig.intake.dead(dead("d", 1, "b"));
-        rig.intake.alive(alive("e", 1));
-        rig.intake.dead(left("e", 1));
+        rig.router.alive(alive("b", 2, "web"));
+        rig.router.alive(alive("c", 1));
+        rig.router.suspect(suspect("c", 3, "b"));
+        rig.router.alive(alive("d", 1));
+        rig.router.dead(dead("d", 1, "b"));
+        rig.router.alive(alive("e", 1));
+        rig.router.dead(left("e", 1));
         rig.application.state = Say.text("state");
         List<PushPull> states = new ArrayList<>();
         rig.antiEntropy.localState(Say.addressOf("b").socketAddress(), true, states::add);
@@ -138,13 +138,13 @@ class AntiEntropyTest {
     /** Go would refuse the whole exchange for it. */
     @Test
     void memberThatLeftAndWouldNotBeUnderstoodIsNotSent() {
-        rig.intake.alive(alive("b", 1, new Versions(1, 5, 1, 0, 0, 0)));
-        rig.intake.alive(alive("c", 1, new Versions(2, 5, 2, 0, 0, 0)));
-        rig.intake.alive(alive("d", 1));
-        rig.intake.dead(left("d", 1));
+        rig.router.alive(alive("b", 1, new Versions(1, 5, 1, 0, 0, 0)));
+        rig.router.alive(alive("c", 1, new Versions(2, 5, 2, 0, 0, 0)));
+        rig.router.alive(alive("d", 1));
+        rig.router.dead(left("d", 1));
         List<PushPull> states = new ArrayList<>();
         rig.antiEntropy.localState(Say.addressOf("b").socketAddress(), true, states::add);
-        rig.intake.dead(left("b", 1));
+        rig.router.dead(left("b", 1));
         rig.antiEntropy.localState(Say.addressOf("b").socketAddress(), true, states::add);
         assertThat(states.get(0).nodes()).extracting(PushPullNode::name).containsExactlyInAnyOrder("a", "b", "c", "d");
         assertThat(states.get(1).nodes()).extracting(PushPullNode::name).containsExactlyInAnyOrder("a", "c", "d");
@@ -180,7 +180,7 @@ class AntiEntropyTest {
     void nothingIsMergedIfVersionsNoLongerFitAfterTheMergeDelegateAnswers() {
         Versions foreign = new Versions(1, 5, 2, 3, 4, 3);
         MergeDelegate slow = nodes -> {
-            rig.intake.alive(alive("c", 1, foreign));
+            rig.router.alive(alive("c", 1, foreign));
             return true;
         };
         DelegateInvoker application = new DelegateInvoker(
@@ -196,7 +196,7 @@ class AntiEntropyTest {
                 rig.config,
                 rig.loop,
                 rig.table,
-                rig.intake,
+                rig.router,
                 rig.own,
                 rig.parts.proofs,
                 rig.parts.reconciler,
@@ -308,8 +308,8 @@ class AntiEntropyTest {
         Peer b = rig.peer("b").answersStreams(request -> view(""));
         for (int i = 0; i < 31; i++) {
             String name = "n" + i;
-            rig.intake.alive(new Message.Alive(1, name, Say.address("10.0.1." + i, 7946), Bytes.EMPTY, Say.VERSIONS));
-            rig.intake.dead(left(name, 1));
+            rig.router.alive(new Message.Alive(1, name, Say.address("10.0.1." + i, 7946), Bytes.EMPTY, Say.VERSIONS));
+            rig.router.dead(left(name, 1));
         }
         rig.antiEntropy.start(0);
         rig.time.advance(Duration.ofSeconds(59));
@@ -324,11 +324,11 @@ class AntiEntropyTest {
         List<Peer> notAlive = rig.peers("c", "d", "e");
         Peer b = rig.peer("b").answersStreams(request -> view(""));
         rig.antiEntropy.start(0);
-        rig.intake.dead(dead("c", 1, "b"));
-        rig.intake.dead(left("d", 1));
+        rig.router.dead(dead("c", 1, "b"));
+        rig.router.dead(left("d", 1));
         for (int round = 0; round < 10; round++) {
-            rig.intake.alive(alive("e", 1 + round));
-            rig.intake.suspect(suspect("e", 1 + round, "b"));
+            rig.router.alive(alive("e", 1 + round));
+            rig.router.suspect(suspect("e", 1 + round, "b"));
             rig.time.advance(Duration.ofSeconds(30));
         }
         assertThat(b.requests).hasSize(10);
@@ -387,7 +387,7 @@ class AntiEntropyTest {
         rig.antiEntropy.start(0);
         exchange(others.get(0), true);
         rig.advanceMillis(600);
-        strangers("g").forEach(late -> rig.intake.alive(alive(late.name, 1)));
+        strangers("g").forEach(late -> rig.router.alive(alive(late.name, 1)));
         int before = rig.metrics.streamsConnected;
         rig.advanceMillis(600);
         assertThat(rig.metrics.streamsConnected).isEqualTo(before + 1);
@@ -399,10 +399,10 @@ class AntiEntropyTest {
             rig.peer(String.valueOf(name)).answersStreams(request -> view(""));
         }
         rig.antiEntropy.start(0);
-        strangers("{", "|").forEach(late -> rig.intake.alive(alive(late.name, 1)));
+        strangers("{", "|").forEach(late -> rig.router.alive(alive(late.name, 1)));
         rig.time.advance(Duration.ofSeconds(20));
         assertThat(rig.metrics.streamsConnected).isZero();
-        strangers("}").forEach(late -> rig.intake.alive(alive(late.name, 1)));
+        strangers("}").forEach(late -> rig.router.alive(alive(late.name, 1)));
         rig.advanceMillis(600);
         assertThat(rig.metrics.streamsConnected).isOne();
     }

@@ -39,7 +39,7 @@ class ReachabilityTest {
 
     @Test
     void asksMembersToPingItWhereItSaysItIs() {
-        rig.intake.suspect(suspect("a", 1, "b"));
+        rig.router.suspect(suspect("a", 1, "b"));
         rig.advanceMillis(1);
         IndirectPing question = others.get(0).heard(IndirectPing.class).get(0);
         assertThat(question).isEqualTo(new IndirectPing(question.sequence(), addressOf("a"), "a", true, null, "a"));
@@ -48,7 +48,7 @@ class ReachabilityTest {
     @Test
     void reachableNodeStopsAsking() {
         reached = true;
-        rig.intake.suspect(suspect("a", 1, "b"));
+        rig.router.suspect(suspect("a", 1, "b"));
         rig.advanceMillis(60_000);
         assertThat(others.get(0).heard(IndirectPing.class)).hasSize(1);
         assertThat(rig.own.isWithdrawn()).isFalse();
@@ -56,13 +56,13 @@ class ReachabilityTest {
 
     @Test
     void unreachableNodeWithdrawsAndStopsRefuting() {
-        rig.intake.suspect(suspect("a", 1, "b"));
+        rig.router.suspect(suspect("a", 1, "b"));
         rig.advanceMillis(2_900);
         assertThat(rig.own.isWithdrawn()).isFalse();
         rig.forget();
         rig.advanceMillis(200);
         assertThat(rig.own.isWithdrawn()).isTrue();
-        rig.intake.suspect(suspect("a", 2, "b"));
+        rig.router.suspect(suspect("a", 2, "b"));
         assertThat(rig.incarnation("a")).isEqualTo(2);
         assertThat(rig.application.takeEvents()).isEmpty();
     }
@@ -72,7 +72,7 @@ class ReachabilityTest {
         for (Peer other : others) {
             other.on(IndirectPing.class, asked -> other.tells(new Ping(1, "a", null, other.name)));
         }
-        rig.intake.suspect(suspect("a", 1, "b"));
+        rig.router.suspect(suspect("a", 1, "b"));
         rig.advanceMillis(60_000);
         assertThat(rig.own.isWithdrawn()).isFalse();
         assertThat(others.get(0).heard(IndirectPing.class)).hasSize(1);
@@ -92,9 +92,9 @@ class ReachabilityTest {
 
     @Test
     void returnsAboveAllAccusedIncarnationsOnceItIsReachable() {
-        rig.intake.suspect(suspect("a", 1, "b"));
+        rig.router.suspect(suspect("a", 1, "b"));
         rig.advanceMillis(60_000);
-        rig.intake.suspect(suspect("a", 7, "b"));
+        rig.router.suspect(suspect("a", 7, "b"));
         rig.forget();
         reached = true;
         rig.advanceMillis(32_000);

@@ -57,11 +57,11 @@ class RejoinerTest {
         start("10.0.0.2");
         rig.time.advance(Duration.ofMinutes(10));
         attempts.clear();
-        rig.intake.dead(left("c", 1));
+        rig.router.dead(left("c", 1));
         rig.time.advance(Duration.ofMinutes(1));
         assertThat(attempts).hasSize(2);
         attempts.clear();
-        rig.intake.dead(left("b", 1));
+        rig.router.dead(left("b", 1));
         rig.time.advance(Duration.ofSeconds(12));
         assertThat(attempts).hasSize(3);
     }
@@ -73,7 +73,7 @@ class RejoinerTest {
         start(host(foreign));
         rig.time.advance(Duration.ofMinutes(10));
         foreign.requests.clear();
-        rig.intake.dead(dead("b", 1, "c"));
+        rig.router.dead(dead("b", 1, "c"));
         rig.time.advance(Duration.ofMinutes(5));
         assertThat(foreign.requests).hasSizeBetween(3, 8);
     }
@@ -171,7 +171,7 @@ class RejoinerTest {
         start("10.0.0.99");
         for (char name = 'f'; name <= 'y'; name++) {
             rig.peer(String.valueOf(name));
-            rig.intake.dead(dead(String.valueOf(name), 1, "b"));
+            rig.router.dead(dead(String.valueOf(name), 1, "b"));
         }
         rig.time.advance(Duration.ofMinutes(10));
         attempts.clear();
@@ -185,7 +185,7 @@ class RejoinerTest {
     void deadNodeIsTriedUntilItIsForgotten() {
         rig.peers("b", "c");
         start(longest(), settings -> settings.rejoinMemory(Duration.ofMinutes(60)));
-        rig.intake.dead(dead("c", 1, "b"));
+        rig.router.dead(dead("c", 1, "b"));
         rig.time.advance(Duration.ofMinutes(60));
         assertThat(attempts).hasSizeBetween(30, 90).allMatch(attempt -> attempt.host.equals("10.0.0.3"));
         attempts.clear();
@@ -199,7 +199,7 @@ class RejoinerTest {
         rig.peer("b");
         Peer c = rig.peer("c").answersStreams(RejoinerTest::asMember);
         start();
-        rig.intake.dead(dead("c", 1, "b"));
+        rig.router.dead(dead("c", 1, "b"));
         rig.time.advance(Duration.ofMinutes(5));
         assertThat(c.requests).hasSize(2);
         assertThat(c.requests.get(0))
@@ -215,7 +215,7 @@ class RejoinerTest {
         rig.peer("b");
         Peer other = rig.peer("c").answersStreams(request -> asNode("x", request));
         start();
-        rig.intake.dead(dead("c", 1, "b"));
+        rig.router.dead(dead("c", 1, "b"));
         rig.time.advance(Duration.ofHours(5));
         assertThat(other.requests)
                 .extracting(request -> ((Ping) request).node())
@@ -229,7 +229,7 @@ class RejoinerTest {
         rig.peer("b");
         Peer c = rig.peer("c").answersStreams(request -> null);
         start();
-        rig.intake.dead(dead("c", 1, "b"));
+        rig.router.dead(dead("c", 1, "b"));
         rig.time.advance(Duration.ofMinutes(30));
         c.answersStreams(RejoinerTest::asMember);
         rig.time.advance(Duration.ofMinutes(5));
@@ -263,10 +263,10 @@ class RejoinerTest {
         rig.peer("b");
         start();
         for (String name : List.of("/", "a/b", "é\n")) {
-            rig.intake.alive(alive(name, 1, Say.address("10.0.0.9", 0)));
-            rig.intake.dead(dead(name, 1, "b"));
+            rig.router.alive(alive(name, 1, Say.address("10.0.0.9", 0)));
+            rig.router.dead(dead(name, 1, "b"));
         }
-        rig.intake.dead(dead("b", 1, "c"));
+        rig.router.dead(dead("b", 1, "c"));
         rig.time.advance(Duration.ofMinutes(5));
         assertThat(attempts).hasSizeGreaterThan(10);
     }
@@ -275,8 +275,8 @@ class RejoinerTest {
     void nodeThatCameBackIsNotTriedAnyMore() {
         rig.peers("b", "c");
         start();
-        rig.intake.dead(dead("c", 1, "b"));
-        rig.intake.alive(alive("c", 2));
+        rig.router.dead(dead("c", 1, "b"));
+        rig.router.alive(alive("c", 2));
         rig.time.advance(Duration.ofMinutes(60));
         assertThat(attempts).isEmpty();
     }
@@ -285,8 +285,8 @@ class RejoinerTest {
     void nodeThatLeftIsNotCalledBack() {
         rig.peers("b", "c", "d");
         Rejoiner rejoiner = start();
-        rig.intake.dead(left("c", 1));
-        rig.intake.dead(dead("d", 1, "b"));
+        rig.router.dead(left("c", 1));
+        rig.router.dead(dead("d", 1, "b"));
         rejoiner.dismiss("d");
         rig.time.advance(Duration.ofMinutes(60));
         assertThat(attempts).isEmpty();
@@ -297,7 +297,7 @@ class RejoinerTest {
         List<String> names = List.of("b", "c", "d", "e", "f", "g");
         names.forEach(rig::peer);
         start(new SplittableRandom(1), settings -> settings);
-        names.forEach(name -> rig.intake.dead(dead(name, 1, "x")));
+        names.forEach(name -> rig.router.dead(dead(name, 1, "x")));
         rig.advanceMillis(250);
         assertThat(attempts).as("three, and perhaps another that is split off").hasSizeBetween(3, 4);
         rig.time.advance(Duration.ofMinutes(5));
@@ -311,7 +311,7 @@ class RejoinerTest {
         rig.time.advance(Duration.ofMinutes(10));
         attempts.clear();
         b.answersStreams(request -> null);
-        rig.intake.dead(dead("b", 1, "c"));
+        rig.router.dead(dead("b", 1, "c"));
         startNanos = rig.time.nanoTime();
         rig.time.advance(Duration.ofSeconds(34));
         assertThat(attempts)
@@ -325,7 +325,7 @@ class RejoinerTest {
         start("10.0.0.2", "10.0.0.3");
         rig.time.advance(Duration.ofMinutes(3));
         assertThat(joined).isOne();
-        seeds.forEach(seed -> rig.intake.dead(dead(seed.name, 1, "x")));
+        seeds.forEach(seed -> rig.router.dead(dead(seed.name, 1, "x")));
         seeds.forEach(seed -> seed.answersStreams(request -> view(known(seed.name, 2, NodeState.ALIVE))));
         rig.time.advance(Duration.ofMinutes(3));
         assertThat(joined).isEqualTo(2);
@@ -338,8 +338,8 @@ class RejoinerTest {
         Rejoiner rejoiner = start("10.0.0.2");
         rejoiner.stop();
         rig.time.runUntilIdle();
-        rig.intake.dead(dead("c", 1, "d"));
-        rig.intake.dead(dead("d", 1, "c"));
+        rig.router.dead(dead("c", 1, "d"));
+        rig.router.dead(dead("d", 1, "c"));
         attempts.clear();
         rig.time.advance(Duration.ofMinutes(10));
         assertThat(attempts).isEmpty();
@@ -362,8 +362,8 @@ class RejoinerTest {
         attempts.clear();
         rig.time.advance(Duration.ofMinutes(10));
         assertThat(attempts).isEmpty();
-        rig.intake.dead(dead("b", 1, "c"));
-        rig.intake.dead(left("c", 1));
+        rig.router.dead(dead("b", 1, "c"));
+        rig.router.dead(left("c", 1));
         rig.time.advance(Duration.ofSeconds(10));
         assertThat(attempts).isNotEmpty();
     }

@@ -263,7 +263,7 @@ class PacketSenderTest {
     }
 
     private MemberEntry member(String name, Versions versions) {
-        rig.intake.alive(alive(name, 1, versions));
+        rig.router.alive(alive(name, 1, versions));
         rig.forget();
         return rig.entry(name);
     }

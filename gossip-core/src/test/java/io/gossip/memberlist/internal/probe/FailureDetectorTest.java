@@ -65,7 +65,7 @@ class FailureDetectorTest {
         List<Peer> silent = rig.peers("b", "c", "d", "e", "f", "g", "h", "i", "j");
         silent.forEach(peer -> peer.on(Ping.class, ping -> {
             probed.add(peer.name);
-            rig.intake.alive(alive(peer.name, rig.incarnation(peer.name) + 1));
+            rig.router.alive(alive(peer.name, rig.incarnation(peer.name) + 1));
         }));
         rig.health.adjust(7);
         rig.failureDetector.start(0);
@@ -96,8 +96,8 @@ class FailureDetectorTest {
     @Test
     void probesNeitherItselfNorDepartedNodes() {
         healthy("b", "c", "d");
-        rig.intake.dead(dead("b", 1, "c"));
-        rig.intake.dead(left("c", 1));
+        rig.router.dead(dead("b", 1, "c"));
+        rig.router.dead(left("c", 1));
         rig.failureDetector.start(0);
         rig.advanceMillis(9999);
         assertThat(probed).hasSize(10).containsOnly("d");
@@ -136,7 +136,7 @@ class FailureDetectorTest {
     @Test
     void probesSuspects() {
         healthy("b");
-        rig.intake.suspect(Say.suspect("b", 1, "c"));
+        rig.router.suspect(Say.suspect("b", 1, "c"));
         rig.failureDetector.start(0);
         rig.time.runUntilIdle();
         assertThat(probed).containsExactly("b");
@@ -156,7 +156,7 @@ class FailureDetectorTest {
     @Test
     void silentlyForgetsDepartedNodesAtTheEndOfAPass() {
         healthy("b", "c");
-        rig.intake.dead(dead("b", 1, "c"));
+        rig.router.dead(dead("b", 1, "c"));
         rig.forget();
         rig.failureDetector.start(0);
         rig.advanceMillis(30_000);
@@ -170,7 +170,7 @@ class FailureDetectorTest {
     @Test
     void remembersMembersThatLeftForTwoPushPulls() {
         healthy("b", "c");
-        rig.intake.dead(left("b", 1));
+        rig.router.dead(left("b", 1));
         rig.failureDetector.start(0);
         rig.advanceMillis(60_000);
         assertThat(rig.state("b")).isEqualTo(NodeState.LEFT);

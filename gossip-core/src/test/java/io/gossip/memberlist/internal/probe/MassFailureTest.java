@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 class MassFailureTest {
 
     private final Rig rig = new Rig();
-    private final Ring ring = new Ring("a");
+    private final MemberRing ring = new MemberRing("a");
     private final List<Integer> pinged = new ArrayList<>();
     private final List<Integer> probed = new ArrayList<>();
     private final List<Peer> successors = new ArrayList<>();
@@ -88,8 +88,8 @@ class MassFailureTest {
 
     @Test
     void stopsWithTheNode() {
-        rig.intake.suspect(Say.suspect(successors.get(18).name, 1, "z"));
-        rig.intake.suspect(Say.suspect(successors.get(19).name, 1, "z"));
+        rig.router.suspect(Say.suspect(successors.get(18).name, 1, "z"));
+        rig.router.suspect(Say.suspect(successors.get(19).name, 1, "z"));
         rig.advanceMillis(1);
         search.stop();
         rig.advanceMillis(15_000);
@@ -105,7 +105,7 @@ class MassFailureTest {
     /** Takes a second. */
     private void suspect(int... positions) {
         IntStream.of(positions)
-                .forEach(position -> rig.intake.suspect(Say.suspect(successors.get(position).name, 1, "z")));
+                .forEach(position -> rig.router.suspect(Say.suspect(successors.get(position).name, 1, "z")));
         rig.advanceMillis(1000);
     }
 

@@ -107,7 +107,7 @@ class ProbeTest {
             rig.forget();
             Probe probe = new Probe(
                     rig.probeTools, rig.entry("b"), Duration.ofSeconds(1).toNanos(), false, over -> ended++);
-            rig.intake.alive(alive("c", 1));
+            rig.router.alive(alive("c", 1));
             probe.start();
             rig.time.runUntilIdle();
             assertThat(b.heard)
@@ -215,7 +215,7 @@ class ProbeTest {
         void isNotHeldAgainstAMemberThatHasRefutedMeanwhile() {
             probe();
             rig.advanceMillis(700);
-            rig.intake.alive(alive("b", 2));
+            rig.router.alive(alive("b", 2));
             rig.advanceMillis(300);
             assertThat(ended).isEqualTo(1);
             assertThat(rig.state("b")).isEqualTo(NodeState.ALIVE);
@@ -224,7 +224,7 @@ class ProbeTest {
         @Test
         void confirmsTheSuspicionOfOthers() {
             rig.peers("c", "d", "e");
-            rig.intake.suspect(suspect("b", 1, "c"));
+            rig.router.suspect(suspect("b", 1, "c"));
             probe();
             rig.advanceMillis(1000);
             assertThat(rig.news()).contains(suspect("b", 1, "a"));
@@ -234,7 +234,7 @@ class ProbeTest {
         void ignoresAMemberThatHasLeftMeanwhile() {
             probe();
             rig.advanceMillis(700);
-            rig.intake.dead(Say.left("b", 1));
+            rig.router.dead(Say.left("b", 1));
             rig.advanceMillis(300);
             assertThat(rig.state("b")).isEqualTo(NodeState.LEFT);
             assertThat(ended).isEqualTo(1);
@@ -288,7 +288,7 @@ class ProbeTest {
 
         @Test
         void countsAtOnceIfThereIsNoHelper() {
-            rig.intake.dead(Say.left("c", 1));
+            rig.router.dead(Say.left("c", 1));
             refuse();
             rig.advanceMillis(50);
             assertThat(rig.application.takeEvents()).containsExactly("refused b");
@@ -388,9 +388,9 @@ class ProbeTest {
         void asksTheConfiguredNumberOfOtherAliveMembers() {
             List<Peer> able = rig.peers("c", "d", "e", "f", "g");
             List<Peer> unable = rig.peers("h", "i", "j");
-            rig.intake.suspect(suspect("h", 1, "c"));
-            rig.intake.dead(Say.dead("i", 1, "c"));
-            rig.intake.dead(Say.left("j", 1));
+            rig.router.suspect(suspect("h", 1, "c"));
+            rig.router.dead(Say.dead("i", 1, "c"));
+            rig.router.dead(Say.left("j", 1));
             probe();
             rig.advanceMillis(500);
             assertThat(able.stream()
@@ -449,7 +449,7 @@ class ProbeTest {
         @Test
         void wantsANackOnlyFromNodesThatCanSendIt() {
             Peer c = rig.peer("c");
-            rig.intake.alive(alive("c", 2, new Versions(1, 3, 2, 0, 0, 0)));
+            rig.router.alive(alive("c", 2, new Versions(1, 3, 2, 0, 0, 0)));
             probe();
             rig.advanceMillis(500);
             assertThat(c.heard(IndirectPing.class).get(0).nack()).isFalse();
@@ -483,7 +483,7 @@ class ProbeTest {
         @Test
         void theSilenceOfASuspectAndOfItsHelpersDoesNotWorsenLocalHealth() {
             rig.peers("c", "d", "e");
-            rig.intake.suspect(suspect("b", 1, "c"));
+            rig.router.suspect(suspect("b", 1, "c"));
             probe();
             rig.advanceMillis(1000);
             assertThat(ended).isOne();
@@ -512,7 +512,7 @@ class ProbeTest {
 
         @Test
         void findsTheOneSurvivorOfManyBecauseItHasPingedThisNode() {
-            IntStream.range(1, 250).forEach(i -> rig.intake.alive(alive("dead" + i, 1, address("10.0.1." + i, 7946))));
+            IntStream.range(1, 250).forEach(i -> rig.router.alive(alive("dead" + i, 1, address("10.0.1." + i, 7946))));
             Peer survivor = rig.peer("c").answersPings();
             probe();
             rig.advanceMillis(100);
@@ -611,7 +611,7 @@ class ProbeTest {
 
         @Test
         void isNotTriedWhereItIsNotUnderstood() {
-            rig.intake.alive(alive("b", 2, new Versions(1, 2, 2, 0, 0, 0)));
+            rig.router.alive(alive("b", 2, new Versions(1, 2, 2, 0, 0, 0)));
             b.answersStreams(request -> new Ack(((Ping) request).sequence(), Bytes.EMPTY));
             probe();
             rig.advanceMillis(1000);
@@ -666,10 +666,10 @@ class ProbeTest {
 
         @Test
         void tellsItThatItIsSuspectedSoThatItCanRefute() {
-            rig.intake.alive(alive("b", 4));
-            rig.intake.suspect(suspect("b", 4, "c"));
+            rig.router.alive(alive("b", 4));
+            rig.router.suspect(suspect("b", 4, "c"));
             probe();
-            rig.intake.alive(alive("d", 1));
+            rig.router.alive(alive("d", 1));
             rig.time.runUntilIdle();
             List<Message> packet = b.heard.get(0).wholePacket();
             assertThat(packet).containsExactly(new Ping(lastPing(), "b", null, "a"), suspect("b", 4, "a"));
@@ -681,7 +681,7 @@ class ProbeTest {
             rig = new Rig(settings ->
                     settings.packetSize(512).framing(FramingConfig.plain().withCompression(false)));
             b = rig.peer(name);
-            rig.intake.suspect(suspect(name, 1, "c"));
+            rig.router.suspect(suspect(name, 1, "c"));
             rig.forget();
             new Probe(rig.probeTools, rig.entry(name), Duration.ofSeconds(1).toNanos(), false, over -> {}).start();
             rig.time.runUntilIdle();
@@ -693,9 +693,9 @@ class ProbeTest {
         @Test
         void isAnOrdinaryProbeWithoutTheBuddySystem() {
             use(new Rig(settings -> settings.buddySystem(false)));
-            rig.intake.suspect(suspect("b", 1, "c"));
+            rig.router.suspect(suspect("b", 1, "c"));
             probe();
-            rig.intake.alive(alive("d", 1));
+            rig.router.alive(alive("d", 1));
             rig.time.runUntilIdle();
             assertThat(b.heard.get(0).wholePacket()).containsExactly(new Ping(lastPing(), "b", null, "a"));
         }
@@ -703,8 +703,8 @@ class ProbeTest {
         @ParameterizedTest
         @ValueSource(ints = {4, 5})
         void hasAChecksumWhereItIsUnderstood(int protocolMax) {
-            rig.intake.alive(alive("b", 4, new Versions(1, protocolMax, 2, 0, 0, 0)));
-            rig.intake.suspect(suspect("b", 4, "c"));
+            rig.router.alive(alive("b", 4, new Versions(1, protocolMax, 2, 0, 0, 0)));
+            rig.router.suspect(suspect("b", 4, "c"));
             probe();
             byte first = rig.transport.sent.get(0).bytes()[0];
             assertThat(first == 12).isEqualTo(protocolMax == 5);

@@ -97,7 +97,7 @@ class PacketReceiverTest {
     /** The accuser has missed the refutation, and would eventually declare this node dead. */
     @Test
     void accuserIsToldWhatThisNodeHasRefuted() {
-        rig.intake.suspect(suspect("a", 1, "c"));
+        rig.router.suspect(suspect("a", 1, "c"));
         rig.forget();
         b.tells(new Ping(42, "a", b.address, "b"), suspect("a", 1, "b"));
         assertThat(b.heard(Alive.class)).containsExactly(rig.table.self().announcement());
@@ -109,7 +109,7 @@ class PacketReceiverTest {
     @Test
     void behindNatAnAccuserIsToldSoAtItsAnnouncedAddress() {
         VirtualTransport nat = rig.net.bind("10.0.0.2", 40_000);
-        rig.intake.suspect(suspect("a", 1, "c"));
+        rig.router.suspect(suspect("a", 1, "c"));
         rig.forget();
         nat.send(
                 rig.transport.localAddress(),
@@ -123,7 +123,7 @@ class PacketReceiverTest {
     void withoutCorrectionsAnAccuserHearsOfItByGossipOnly() {
         Rig silent = new Rig(settings -> settings.without(Refinement.CORRECTION));
         Peer accuser = silent.peer("b");
-        silent.intake.suspect(suspect("a", 1, "c"));
+        silent.router.suspect(suspect("a", 1, "c"));
         silent.forget();
         accuser.tells(suspect("a", 1, "b"));
         assertThat(accuser.heard(Alive.class)).isEmpty();
@@ -131,7 +131,7 @@ class PacketReceiverTest {
 
     @Test
     void aPacketFullOfAccusationsGetsOneAnswer() {
-        rig.intake.suspect(suspect("a", 1, "c"));
+        rig.router.suspect(suspect("a", 1, "c"));
         rig.forget();
         b.tells(suspect("a", 1, "b"), suspect("a", 0, "b"), dead("a", 1, "b"));
         assertThat(b.heard(Alive.class)).hasSize(1);
@@ -141,7 +141,7 @@ class PacketReceiverTest {
     @Test
     void accusationBeforeAPingIsAnsweredByNodesThatKnowBetter() {
         rig.peer("c");
-        rig.intake.alive(alive("c", 2));
+        rig.router.alive(alive("c", 2));
         rig.forget();
         b.tells(suspect("c", 1, "d"), new Ping(42, "a", b.address, "b"));
         assertThat(b.heard(Ack.class)).hasSize(1);
@@ -155,7 +155,7 @@ class PacketReceiverTest {
     @Test
     void gossipIsNotTreatedAsAQuestion() {
         rig.peer("c");
-        rig.intake.alive(alive("c", 2));
+        rig.router.alive(alive("c", 2));
         rig.forget();
         b.tells(suspect("c", 1, "b"), dead("c", 1, "b"));
         b.tells(new Ping(42, "a", b.address, "b"), suspect("c", 1, "b"));
@@ -166,7 +166,7 @@ class PacketReceiverTest {
     void strangersAreToldNothingOfMembers() {
         Peer x = rig.stranger("x");
         rig.peer("c");
-        rig.intake.alive(alive("c", 2));
+        rig.router.alive(alive("c", 2));
         rig.forget();
         x.tells(suspect("c", 1, "d"), new Ping(42, "a", x.address, "x"));
         assertThat(x.heard(Ack.class)).hasSize(1);
@@ -187,7 +187,7 @@ class PacketReceiverTest {
     @Test
     void strangersAndForwardersAreNotCorrected() {
         Peer x = rig.stranger("x");
-        rig.intake.suspect(suspect("a", 1, "c"));
+        rig.router.suspect(suspect("a", 1, "c"));
         rig.forget();
         b.tells(suspect("a", 1, "c"));
         x.tells(suspect("a", 1, "x"), dead("a", 1, "b"));
@@ -197,7 +197,7 @@ class PacketReceiverTest {
 
     @Test
     void nodeThatHasLeftDoesNotDefendItself() {
-        rig.intake.suspect(suspect("a", 1, "c"));
+        rig.router.suspect(suspect("a", 1, "c"));
         rig.own.leave(() -> {});
         rig.forget();
         b.tells(suspect("a", 1, "b"));
@@ -207,7 +207,7 @@ class PacketReceiverTest {
     /** It came back through a node that has forgotten it, with an incarnation that is no news here. */
     @Test
     void returningNodeIsToldWhatItMustRefute() {
-        rig.intake.dead(left("b", 5));
+        rig.router.dead(left("b", 5));
         b.tells(alive("b", 1));
         assertThat(b.heard).extracting(Peer.Heard::wholePacket).containsExactly(List.of(suspect("b", 5, "a")));
         assertThat(rig.state("b")).isEqualTo(NodeState.LEFT);
@@ -219,7 +219,7 @@ class PacketReceiverTest {
     @Test
     void returningNodeIsToldEvenIfAnotherPassesItsAnnouncementOn() {
         Peer c = rig.peer("c");
-        rig.intake.dead(left("b", 1));
+        rig.router.dead(left("b", 1));
         c.tells(alive("b", 1));
         assertThat(b.heard(Suspect.class)).containsExactly(suspect("b", 1, "a"));
         assertThat(c.heard(Suspect.class)).isEmpty();
@@ -227,8 +227,8 @@ class PacketReceiverTest {
 
     @Test
     void returningNodeMustAlsoRefuteLaterAccusations() {
-        rig.intake.dead(left("b", 5));
-        rig.intake.suspect(suspect("b", 7, "c"));
+        rig.router.dead(left("b", 5));
+        rig.router.suspect(suspect("b", 7, "c"));
         b.tells(alive("b", 6));
         assertThat(b.heard(Suspect.class)).containsExactly(suspect("b", 7, "a"));
     }
@@ -236,8 +236,8 @@ class PacketReceiverTest {
     @Test
     void packetFullOfReturningNodesCausesOneAnswer() {
         List<Peer> others = rig.peers("c", "d");
-        rig.intake.dead(left("c", 1));
-        rig.intake.dead(left("d", 1));
+        rig.router.dead(left("c", 1));
+        rig.router.dead(left("d", 1));
         b.tells(alive("c", 1), alive("d", 1), alive("c", 1));
         assertThat(others.get(0).heard(Suspect.class)).hasSize(1);
         assertThat(others.get(1).heard).isEmpty();
@@ -246,7 +246,7 @@ class PacketReceiverTest {
     @Test
     void noObjectionIsSentToANamesakeAMemberOrThisNode() {
         Peer x = rig.stranger("x");
-        rig.intake.dead(dead("b", 5, "c"));
+        rig.router.dead(dead("b", 5, "c"));
         x.tells(alive("b", 1, x.address));
         rig.peer("d");
         x.tells(alive("d", 1), alive("a", 1));
@@ -259,8 +259,8 @@ class PacketReceiverTest {
     /** Earlier messages of dead nodes may still be in transit; gossip informs these nodes. */
     @Test
     void theRecentlyDeadAreToldOnlyWhenTheyHaveJustStarted() {
-        rig.intake.alive(alive("b", 2));
-        rig.intake.dead(dead("b", 2, "c"));
+        rig.router.alive(alive("b", 2));
+        rig.router.dead(dead("b", 2, "c"));
         rig.forget();
         rig.advanceMillis(30_000);
         b.tells(alive("b", 2));
@@ -275,7 +275,7 @@ class PacketReceiverTest {
     @Test
     void newsRidesOnTheAck() {
         rig.advanceMillis(1000);
-        rig.intake.alive(alive("c", 1));
+        rig.router.alive(alive("c", 1));
         b.tells(new Ping(42, "a", b.address, "b"));
         assertThat(b.heard)
                 .extracting(Peer.Heard::wholePacket)

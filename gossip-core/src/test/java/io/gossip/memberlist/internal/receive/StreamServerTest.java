@@ -142,7 +142,7 @@ class StreamServerTest {
 
     @Test
     void aPushPullIsAnsweredWithWhatWasKnownBefore() {
-        rig.intake.alive(Say.alive("c", 1));
+        rig.router.alive(Say.alive("c", 1));
         rig.application.state = Say.text("ours");
         Peer.Dialogue dialogue =
                 b.asks(new PushPull(true, List.of(known("b", 1, NodeState.ALIVE)), Say.text("theirs"), 0));

@@ -26,7 +26,7 @@ class DirectSenderTest {
     void whatAProbeFindsReachesEveryLiveMember() {
         List<Peer> peers = peers(20);
         peers.forEach(Peer::answersPings);
-        rig.intake.alive(Say.alive("z", 1)); // its host refuses connections
+        rig.router.alive(Say.alive("z", 1)); // its host refuses connections
         rig.forget();
         probe("z", false);
         assertThat(peers)
@@ -45,7 +45,7 @@ class DirectSenderTest {
     @Test
     void aConfirmationIsOnlyGossiped() {
         List<Peer> peers = peers(20);
-        rig.intake.suspect(suspect("b", 1, "c"));
+        rig.router.suspect(suspect("b", 1, "c"));
         probe("b", false);
         assertThat(peers).allMatch(peer -> sentAlone(peer).isEmpty());
     }
@@ -54,8 +54,8 @@ class DirectSenderTest {
     @Test
     void suspectsAreSentNothing() {
         Peer suspect = peers(20).get(0);
-        rig.intake.suspect(suspect("b", 1, "c"));
-        rig.intake.suspect(suspect("a", 1, "c"));
+        rig.router.suspect(suspect("b", 1, "c"));
+        rig.router.suspect(suspect("a", 1, "c"));
         rig.advanceMillis(1);
         assertThat(suspect.heard).isEmpty();
     }
@@ -64,7 +64,7 @@ class DirectSenderTest {
     void aRefutationReachesEveryLiveMemberEvenAfterManySuspicions() {
         List<Peer> peers = peers(20);
         peers.subList(0, 10).forEach(peer -> rig.probeTools.direct().accused(suspect(peer.name, 1, "a")));
-        rig.intake.suspect(suspect("a", 1, "b"));
+        rig.router.suspect(suspect("a", 1, "b"));
         rig.advanceMillis(1);
         assertThat(peers.subList(10, 20)).allSatisfy(peer -> {
             assertThat(peer.heard(Suspect.class)).hasSize(4);
@@ -76,7 +76,7 @@ class DirectSenderTest {
     void membersGetAHundredPacketsASecondIfAllKeepRefuting() {
         Peer member = peers(19).get(0);
         for (int millis = 0; millis < 10_000; millis += 10) {
-            rig.intake.suspect(suspect("a", rig.incarnation("a"), "c"));
+            rig.router.suspect(suspect("a", rig.incarnation("a"), "c"));
             rig.advanceMillis(10);
         }
         assertThat(20 * member.heard(Alive.class).size()).isBetween(1000, 1100);
@@ -140,7 +140,7 @@ class DirectSenderTest {
     void aMessageForManySkipsMembersThatAreSuspectedBeforeTheirTurn() {
         List<String> crowd = crowd(300);
         rig.parts.direct.sendOwnState(crowd);
-        crowd.subList(290, 300).forEach(name -> rig.intake.suspect(suspect(name, 1, "b")));
+        crowd.subList(290, 300).forEach(name -> rig.router.suspect(suspect(name, 1, "b")));
         rig.advanceMillis(5);
         assertThat(rig.transport.sent).hasSize(290);
     }
@@ -148,7 +148,7 @@ class DirectSenderTest {
     @Test
     void aMessageForFewReachesSuspectsToo() {
         List<String> crowd = crowd(DirectSender.SLICE);
-        rig.intake.suspect(suspect(crowd.get(0), 1, "b"));
+        rig.router.suspect(suspect(crowd.get(0), 1, "b"));
         rig.parts.direct.sendOwnState(crowd);
         assertThat(rig.transport.sent).hasSize(DirectSender.SLICE);
     }
@@ -158,7 +158,7 @@ class DirectSenderTest {
         List<String> names =
                 IntStream.range(0, size).mapToObj(i -> "crowd-" + i).toList();
         for (int i = 0; i < size; i++) {
-            rig.intake.alive(Say.alive(names.get(i), 1, Say.address("10.1." + i / 250 + "." + (1 + i % 250), 7946)));
+            rig.router.alive(Say.alive(names.get(i), 1, Say.address("10.1." + i / 250 + "." + (1 + i % 250), 7946)));
         }
         rig.parts.reachability.stop();
         rig.transport.sent.clear();

@@ -153,7 +153,7 @@ class GossiperTest {
     @Test
     void tellsSuspectsToo() {
         Peer b = rig.peer("b");
-        rig.intake.suspect(suspect("b", 1, "c"));
+        rig.router.suspect(suspect("b", 1, "c"));
         rig.advanceMillis(1000);
         assertThat(b.heard(Message.Suspect.class)).isNotEmpty();
     }
@@ -161,7 +161,7 @@ class GossiperTest {
     @Test
     void tellsDeadMembersForAWhileSoThatLiveOnesLearnOfIt() {
         Peer b = rig.peer("b");
-        rig.intake.dead(dead("b", 1, "c"));
+        rig.router.dead(dead("b", 1, "c"));
         rig.time.runUntilIdle();
         assertThat(b.heard(Message.Dead.class)).containsExactly(dead("b", 1, "c"));
         rig.time.advance(Duration.ofSeconds(30));
@@ -200,7 +200,7 @@ class GossiperTest {
     @Test
     void aPieceThatFillsThePacketGoesWithoutTheName() {
         Peer b = rig.peer("b");
-        rig.intake.dead(dead("b", 1, "c"));
+        rig.router.dead(dead("b", 1, "c"));
         quiet();
         int longest = rig.sender.longestBroadcast(rig.config.gossip().packetSize());
         tell("x".repeat(longest - 1));
@@ -211,7 +211,7 @@ class GossiperTest {
     @Test
     void neverTellsMembersThatHaveLeft() {
         Peer b = rig.peer("b");
-        rig.intake.dead(left("b", 1));
+        rig.router.dead(left("b", 1));
         rig.advanceMillis(1000);
         assertThat(b.heard).isEmpty();
     }
@@ -231,7 +231,7 @@ class GossiperTest {
         rig.advanceMillis(1000);
         assertThat(rig.loop.waitingTimers()).isZero();
         Peer b = rig.stranger("b");
-        rig.intake.alive(alive("b", 1));
+        rig.router.alive(alive("b", 1));
         rig.advanceMillis(1000);
         assertThat(b.heard(User.class)).contains(new User(Say.text("news")));
     }
@@ -244,7 +244,7 @@ class GossiperTest {
         BroadcastQueue queue = rig.addQueue();
         queue.add(Say.text("told"), () -> finished.add("told"));
         rig.time.runUntilIdle();
-        rig.intake.dead(left("b", 1));
+        rig.router.dead(left("b", 1));
         queue.add(Say.text("untold"), () -> finished.add("untold"));
         rig.advanceMillis(1000);
         assertThat(finished).containsExactly("told");
@@ -259,7 +259,7 @@ class GossiperTest {
         tell("a round just now");
         rig.time.runUntilIdle();
         rig.own.leave(() -> finished.add("left"));
-        rig.intake.dead(left("b", 1));
+        rig.router.dead(left("b", 1));
         rig.advanceMillis(66);
         assertThat(finished).isEmpty();
         rig.advanceMillis(1);
@@ -376,8 +376,8 @@ class GossiperTest {
         rig.advanceMillis(9_999);
         assertThat(rig.metrics.queueLengths).isEmpty();
         rig.advanceMillis(1);
-        rig.intake.alive(alive("b", 1));
-        rig.intake.alive(alive("c", 1));
+        rig.router.alive(alive("b", 1));
+        rig.router.alive(alive("c", 1));
         rig.advanceMillis(10_000);
         assertThat(rig.metrics.queueLengths).containsExactly(0, 2);
         rig.gossiper.stop();

@@ -26,7 +26,7 @@ class DeathConfirmationTest {
     @Test
     void anotherMemberIsAskedBeforeTheVerdict() {
         Peer c = rig.peer("c");
-        rig.intake.suspect(suspect("b", 1, "d"));
+        rig.router.suspect(suspect("b", 1, "d"));
         rig.forget();
         rig.advanceMillis(3499);
         assertThat(c.heard).isEmpty();
@@ -41,7 +41,7 @@ class DeathConfirmationTest {
     @Test
     void memberThatKnowsBetterPreventsTheVerdict() {
         Peer c = rig.peer("c");
-        rig.intake.suspect(suspect("b", 1, "d"));
+        rig.router.suspect(suspect("b", 1, "d"));
         rig.advanceMillis(3600);
         c.tells(alive("b", 2));
         rig.advanceMillis(10_000);
@@ -51,7 +51,7 @@ class DeathConfirmationTest {
     @Test
     void silentMemberDoesNotDelayTheVerdict() {
         rig.peer("c");
-        rig.intake.suspect(suspect("b", 1, "d"));
+        rig.router.suspect(suspect("b", 1, "d"));
         rig.advanceMillis(3999);
         assertThat(rig.state("b")).isEqualTo(NodeState.SUSPECT);
         rig.advanceMillis(1);
@@ -61,8 +61,8 @@ class DeathConfirmationTest {
     @Test
     void aNodeThatSuspectsSeveralMembersAsksTheSuspectsAsWell() {
         rig.peers("c", "e");
-        rig.intake.suspect(suspect("b", 1, "d"));
-        rig.intake.suspect(suspect("e", 1, "d"));
+        rig.router.suspect(suspect("b", 1, "d"));
+        rig.router.suspect(suspect("e", 1, "d"));
         rig.forget();
         rig.advanceMillis(3500);
         assertThat(b.heard(Suspect.class)).containsExactly(new Suspect(1, "b", "d"));
@@ -72,7 +72,7 @@ class DeathConfirmationTest {
     void aNodeThatDoubtsItsHealthAsksTheSuspectAsWell() {
         Peer c = rig.peer("c");
         rig.health.adjust(1);
-        rig.intake.suspect(suspect("b", 1, "d"));
+        rig.router.suspect(suspect("b", 1, "d"));
         rig.forget();
         rig.advanceMillis(3500);
         assertThat(b.heard(Ping.class)).extracting(Ping::node).containsExactly("b");
@@ -84,9 +84,9 @@ class DeathConfirmationTest {
     void memberThatIsSuspectedTooIsNotAskedAboutOthers() {
         Peer c = rig.peer("c");
         Peer d = rig.peer("d");
-        rig.intake.suspect(suspect("c", 1, "d"));
+        rig.router.suspect(suspect("c", 1, "d"));
         rig.advanceMillis(100);
-        rig.intake.suspect(suspect("b", 1, "d"));
+        rig.router.suspect(suspect("b", 1, "d"));
         rig.forget();
         rig.advanceMillis(4500);
         assertThat(c.heard(Suspect.class)).extracting(Suspect::node).doesNotContain("b");
@@ -95,7 +95,7 @@ class DeathConfirmationTest {
 
     @Test
     void suspectIsAskedIfNoOtherMemberIsAlive() {
-        rig.intake.suspect(suspect("b", 1, "a"));
+        rig.router.suspect(suspect("b", 1, "a"));
         rig.forget();
         rig.advanceMillis(3500);
         assertThat(b.heard(Ping.class)).extracting(Ping::node).containsExactly("b");
@@ -105,7 +105,7 @@ class DeathConfirmationTest {
     @Test
     void theNodeThatRaisedTheSuspicionAsksTheSuspectItself() {
         Peer c = rig.peer("c");
-        rig.intake.suspect(suspect("b", 1, "a"));
+        rig.router.suspect(suspect("b", 1, "a"));
         rig.forget();
         rig.advanceMillis(3500);
         assertThat(b.heard(Ping.class)).extracting(Ping::node).containsExactly("b");
@@ -118,7 +118,7 @@ class DeathConfirmationTest {
         Rig suspect = new Rig(settings -> settings.gossipInterval(Duration.ZERO));
         Peer asking = suspect.peer("c");
         if (hasRefutedBefore) {
-            suspect.intake.suspect(suspect("a", 1, "d"));
+            suspect.router.suspect(suspect("a", 1, "d"));
             suspect.forget();
         }
         asking.tells(suspect("a", 1, "d"), new Ping(7, "a", null, "c"));
@@ -146,7 +146,7 @@ class DeathConfirmationTest {
         Peer c = small.peer("c");
         String name = "b".repeat(200);
         small.peer(name);
-        small.intake.suspect(suspect(name, 1, "d".repeat(240)));
+        small.router.suspect(suspect(name, 1, "d".repeat(240)));
         small.forget();
         small.advanceMillis(3500);
         return c.heard(Ping.class).size();
@@ -155,8 +155,8 @@ class DeathConfirmationTest {
     @Test
     void noMemberIsAskedAfterARefutation() {
         Peer c = rig.peer("c");
-        rig.intake.suspect(suspect("b", 1, "d"));
-        rig.intake.alive(alive("b", 2));
+        rig.router.suspect(suspect("b", 1, "d"));
+        rig.router.alive(alive("b", 2));
         rig.forget();
         rig.advanceMillis(10_000);
         assertThat(c.heard(Ping.class)).isEmpty();
@@ -167,7 +167,7 @@ class DeathConfirmationTest {
         Rig silent = new Rig(settings -> settings.suspicionConfirmations(0).without(Refinement.SECOND_OPINION));
         silent.peer("b");
         Peer c = silent.peer("c");
-        silent.intake.suspect(suspect("b", 1, "d"));
+        silent.router.suspect(suspect("b", 1, "d"));
         silent.forget();
         silent.advanceMillis(10_000);
         assertThat(c.heard(Ping.class)).isEmpty();

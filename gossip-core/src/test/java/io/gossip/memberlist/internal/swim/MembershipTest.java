@@ -44,7 +44,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Section 7 of the protocol reference. The node is {@code "a"}, at incarnation 1. */
 class MembershipTest {
 
-    private static final long HIGHEST = Message.MAX_UINT32;
+    private static final long MAX_INCARNATION = Message.MAX_UINT32;
     private static final Address ELSEWHERE = Say.address("10.9.9.9", 7946);
 
     private Rig rig = new Rig();
@@ -55,12 +55,12 @@ class MembershipTest {
 
     /** Brings "b", known at incarnation 1, into a state. */
     private void bIs(NodeState state) {
-        rig.intake.alive(alive("b", 1));
+        rig.router.alive(alive("b", 1));
         switch (state) {
             case ALIVE -> {}
-            case SUSPECT -> rig.intake.suspect(suspect("b", 1, "c"));
-            case DEAD -> rig.intake.dead(dead("b", 1, "c"));
-            case LEFT -> rig.intake.dead(left("b", 1));
+            case SUSPECT -> rig.router.suspect(suspect("b", 1, "c"));
+            case DEAD -> rig.router.dead(dead("b", 1, "c"));
+            case LEFT -> rig.router.dead(left("b", 1));
         }
         assertThat(rig.state("b")).isEqualTo(state);
         rig.forget();
@@ -77,7 +77,7 @@ class MembershipTest {
         @Test
         void unknownNodeJoins() {
             Alive message = new Alive(7, "b", addressOf("b"), Say.text("web"), new Versions(2, 4, 3, 1, 1, 1));
-            rig.intake.alive(message);
+            rig.router.alive(message);
             assertThat(rig.application.events).singleElement().satisfies(event -> {
                 assertThat(event.kind()).isEqualTo("joined");
                 assertThat(event.node())
@@ -91,7 +91,7 @@ class MembershipTest {
 
         @Test
         void unknownNodeWithIncarnationZeroIsIgnored() {
-            rig.intake.alive(alive("b", 0));
+            rig.router.alive(alive("b", 0));
             assertThat(rig.table.get("b")).isNull();
             expectNothingHappened();
         }
@@ -99,9 +99,9 @@ class MembershipTest {
         @ParameterizedTest
         @ValueSource(longs = {0, 4, 5})
         void itTakesAHigherIncarnationThanIsKnown(long incarnation) {
-            rig.intake.alive(alive("b", 5));
+            rig.router.alive(alive("b", 5));
             rig.forget();
-            rig.intake.alive(alive("b", incarnation, "new meta"));
+            rig.router.alive(alive("b", incarnation, "new meta"));
             assertThat(rig.incarnation("b")).isEqualTo(5);
             assertThat(rig.entry("b").meta().isEmpty()).isTrue();
             expectNothingHappened();
@@ -110,7 +110,7 @@ class MembershipTest {
         @Test
         void newMetaIsAnUpdateAndPassedOn() {
             bIs(NodeState.ALIVE);
-            rig.intake.alive(alive("b", 2, "new"));
+            rig.router.alive(alive("b", 2, "new"));
             assertThat(rig.application.takeEvents()).containsExactly("updated b");
             assertThat(rig.entry("b").meta()).isEqualTo(Say.text("new"));
             assertThat(rig.news()).containsExactly(alive("b", 2, "new"));
@@ -119,7 +119,7 @@ class MembershipTest {
         @Test
         void unchangedMetadataIsPassedOnWithoutAnUpdate() {
             bIs(NodeState.ALIVE);
-            rig.intake.alive(alive("b", 2));
+            rig.router.alive(alive("b", 2));
             assertThat(rig.application.takeEvents()).isEmpty();
             assertThat(rig.incarnation("b")).isEqualTo(2);
             assertThat(rig.news()).containsExactly(alive("b", 2));
@@ -128,14 +128,14 @@ class MembershipTest {
         @Test
         void newVersionsAreAdopted() {
             bIs(NodeState.ALIVE);
-            rig.intake.alive(alive("b", 2, new Versions(1, 4, 3, 0, 0, 0)));
+            rig.router.alive(alive("b", 2, new Versions(1, 4, 3, 0, 0, 0)));
             assertThat(rig.entry("b").versions()).isEqualTo(new Versions(1, 4, 3, 0, 0, 0));
         }
 
         @Test
         void aSuspectIsAliveAgainWithoutAnEventAndForGood() {
             bIs(NodeState.SUSPECT);
-            rig.intake.alive(alive("b", 2));
+            rig.router.alive(alive("b", 2));
             assertThat(rig.state("b")).isEqualTo(NodeState.ALIVE);
             assertThat(rig.news()).containsExactly(alive("b", 2));
             rig.time.advance(Duration.ofHours(1));
@@ -146,14 +146,14 @@ class MembershipTest {
         @Test
         void aSuspectWithNewMetaIsUpdated() {
             bIs(NodeState.SUSPECT);
-            rig.intake.alive(alive("b", 2, "new"));
+            rig.router.alive(alive("b", 2, "new"));
             assertThat(rig.application.takeEvents()).containsExactly("updated b");
         }
 
         @Test
         void staleNewsDoesNotClearASuspect() {
             bIs(NodeState.SUSPECT);
-            rig.intake.alive(alive("b", 1));
+            rig.router.alive(alive("b", 1));
             assertThat(rig.state("b")).isEqualTo(NodeState.SUSPECT);
             rig.time.advance(Duration.ofSeconds(25));
             assertThat(rig.state("b")).isEqualTo(NodeState.DEAD);
@@ -165,10 +165,10 @@ class MembershipTest {
                 names = {"DEAD", "LEFT"})
         void goneNodeJoinsAgainOnlyWithAHigherIncarnation(NodeState gone) {
             bIs(gone);
-            rig.intake.alive(alive("b", 1));
+            rig.router.alive(alive("b", 1));
             assertThat(rig.state("b")).isEqualTo(gone);
             expectNothingHappened();
-            rig.intake.alive(alive("b", 2, "meta is no second event"));
+            rig.router.alive(alive("b", 2, "meta is no second event"));
             assertThat(rig.state("b")).isEqualTo(NodeState.ALIVE);
             assertThat(rig.application.takeEvents()).containsExactly("joined b");
         }
@@ -176,48 +176,48 @@ class MembershipTest {
         @ParameterizedTest(name = "{0} to {1}")
         @CsvSource({"0, 5", "1, 0", "0, 0", "3, 2"})
         void versionsThatMakeNoSenseAreIgnored(int min, int max) {
-            rig.intake.alive(alive("b", 1, new Versions(min, max, 2, 0, 0, 0)));
+            rig.router.alive(alive("b", 1, new Versions(min, max, 2, 0, 0, 0)));
             assertThat(rig.table.get("b")).isNull();
             bIs(NodeState.ALIVE);
-            rig.intake.alive(alive("b", 2, new Versions(min, max, 2, 0, 0, 0)));
+            rig.router.alive(alive("b", 2, new Versions(min, max, 2, 0, 0, 0)));
             assertThat(rig.incarnation("b")).isEqualTo(1);
             expectNothingHappened();
         }
 
         @Test
         void missingPortDefaultsToOurs() {
-            rig.intake.alive(alive("b", 1, Say.address("10.0.0.2", 0)));
+            rig.router.alive(alive("b", 1, Say.address("10.0.0.2", 0)));
             assertThat(rig.entry("b").address()).isEqualTo(addressOf("b"));
             assertThat(rig.news()).containsExactly(alive("b", 1));
         }
 
         @Test
         void incarnationsAreUnsigned() {
-            rig.intake.alive(alive("b", 1));
-            rig.intake.alive(alive("b", 0x8000_0000L));
+            rig.router.alive(alive("b", 1));
+            rig.router.alive(alive("b", 0x8000_0000L));
             assertThat(rig.incarnation("b")).isEqualTo(0x8000_0000L);
-            rig.intake.alive(alive("b", 0x7FFF_FFFFL));
+            rig.router.alive(alive("b", 0x7FFF_FFFFL));
             assertThat(rig.incarnation("b")).isEqualTo(0x8000_0000L);
-            rig.entry("b").incarnation(HIGHEST - 1);
-            rig.intake.alive(alive("b", HIGHEST));
-            assertThat(rig.incarnation("b")).isEqualTo(HIGHEST);
+            rig.entry("b").incarnation(MAX_INCARNATION - 1);
+            rig.router.alive(alive("b", MAX_INCARNATION));
+            assertThat(rig.incarnation("b")).isEqualTo(MAX_INCARNATION);
         }
 
         @Test
         void newsOfOneNodeReplacesOlderNewsOfIt() {
-            rig.intake.alive(alive("b", 1));
-            rig.intake.alive(alive("c", 1));
-            rig.intake.alive(alive("b", 2));
-            rig.intake.suspect(suspect("b", 2, "c"));
+            rig.router.alive(alive("b", 1));
+            rig.router.alive(alive("c", 1));
+            rig.router.alive(alive("b", 2));
+            rig.router.suspect(suspect("b", 2, "c"));
             assertThat(rig.news()).containsExactlyInAnyOrder(alive("c", 1), suspect("b", 2, "c"));
         }
 
         @Test
         void itIsCountedIfItPassedAllChecks() {
             int before = rig.metrics.alive;
-            rig.intake.alive(alive("b", 1));
-            rig.intake.alive(alive("b", 1));
-            rig.intake.alive(alive("b", 2));
+            rig.router.alive(alive("b", 1));
+            rig.router.alive(alive("b", 1));
+            rig.router.alive(alive("b", 2));
             assertThat(rig.metrics.alive - before).isEqualTo(2);
         }
     }
@@ -231,7 +231,7 @@ class MembershipTest {
                 names = {"ALIVE", "SUSPECT", "DEAD"})
         void itIsAConflictUnlessTheOwnerHasLeft(NodeState state) {
             bIs(state);
-            rig.intake.alive(alive("b", 9, ELSEWHERE));
+            rig.router.alive(alive("b", 9, ELSEWHERE));
             assertThat(rig.application.conflicts).containsExactly("b: 10.0.0.2:7946 is claimed by 10.9.9.9:7946");
             assertThat(rig.state("b")).isEqualTo(state);
             assertThat(rig.incarnation("b")).isEqualTo(1);
@@ -242,21 +242,21 @@ class MembershipTest {
         @Test
         void anotherPortIsAnotherAddress() {
             bIs(NodeState.ALIVE);
-            rig.intake.alive(alive("b", 2, Say.address("10.0.0.2", 7947)));
+            rig.router.alive(alive("b", 2, Say.address("10.0.0.2", 7947)));
             assertThat(rig.application.conflicts).hasSize(1);
         }
 
         @Test
         void theOtherFormOfTheSameIpIsAnotherAddress() {
             bIs(NodeState.ALIVE);
-            rig.intake.alive(alive("b", 2, Say.mapped(addressOf("b"))));
+            rig.router.alive(alive("b", 2, Say.mapped(addressOf("b"))));
             assertThat(rig.application.conflicts).hasSize(1);
             assertThat(rig.incarnation("b")).isEqualTo(1);
         }
 
         @Test
         void ownNameIsNotDefended() {
-            rig.intake.alive(alive("a", 9, ELSEWHERE));
+            rig.router.alive(alive("a", 9, ELSEWHERE));
             assertThat(rig.application.conflicts).containsExactly("a: 10.0.0.1:7946 is claimed by 10.9.9.9:7946");
             assertThat(rig.incarnation("a")).isEqualTo(1);
             assertThat(rig.health.score()).isZero();
@@ -266,10 +266,10 @@ class MembershipTest {
         @ParameterizedTest
         @ValueSource(longs = {1, 5, 6, 7})
         void theNameOfANodeThatLeftIsFreeAtAnyIncarnation(long incarnation) {
-            rig.intake.alive(alive("b", 6));
-            rig.intake.dead(left("b", 6));
+            rig.router.alive(alive("b", 6));
+            rig.router.dead(left("b", 6));
             rig.forget();
-            rig.intake.alive(alive("b", incarnation, ELSEWHERE));
+            rig.router.alive(alive("b", incarnation, ELSEWHERE));
             assertThat(rig.state("b")).isEqualTo(NodeState.ALIVE);
             assertThat(rig.entry("b").address()).isEqualTo(ELSEWHERE);
             assertThat(rig.incarnation("b")).isEqualTo(incarnation);
@@ -283,10 +283,10 @@ class MembershipTest {
             use(new Rig(settings -> settings.deadNodeReclaim(Duration.ofSeconds(30))));
             bIs(NodeState.DEAD);
             rig.time.advance(Duration.ofSeconds(30));
-            rig.intake.alive(alive("b", 1, ELSEWHERE));
+            rig.router.alive(alive("b", 1, ELSEWHERE));
             assertThat(rig.application.conflicts).hasSize(1);
             rig.time.advance(Duration.ofNanos(1));
-            rig.intake.alive(alive("b", 1, ELSEWHERE));
+            rig.router.alive(alive("b", 1, ELSEWHERE));
             assertThat(rig.state("b")).isEqualTo(NodeState.ALIVE);
             assertThat(rig.entry("b").address()).isEqualTo(ELSEWHERE);
             assertThat(rig.application.takeEvents()).containsExactly("joined b");
@@ -297,15 +297,15 @@ class MembershipTest {
             use(new Rig(settings -> settings.deadNodeReclaim(Duration.ZERO)));
             bIs(NodeState.DEAD);
             rig.time.advance(Duration.ofDays(1));
-            rig.intake.alive(alive("b", 2, ELSEWHERE));
+            rig.router.alive(alive("b", 2, ELSEWHERE));
             assertThat(rig.application.conflicts).hasSize(1);
         }
 
         @Test
         void theNewcomerGetsTheNameASecondAfterTheOldInstanceIsDead() {
             bIs(NodeState.ALIVE);
-            rig.intake.alive(alive("b", 2, ELSEWHERE));
-            rig.intake.dead(dead("b", 1, "c"));
+            rig.router.alive(alive("b", 2, ELSEWHERE));
+            rig.router.dead(dead("b", 1, "c"));
             rig.time.advance(Duration.ofSeconds(1));
             assertThat(rig.state("b")).isEqualTo(NodeState.DEAD);
             rig.time.advance(Duration.ofNanos(1));
@@ -316,20 +316,20 @@ class MembershipTest {
         @Test
         void claimFromLongBeforeTheDeathDoesNotCount() {
             bIs(NodeState.ALIVE);
-            rig.intake.alive(alive("b", 2, ELSEWHERE));
+            rig.router.alive(alive("b", 2, ELSEWHERE));
             rig.time.advance(Duration.ofMinutes(5));
-            rig.intake.dead(dead("b", 1, "c"));
+            rig.router.dead(dead("b", 1, "c"));
             rig.time.advance(Duration.ofSeconds(2));
             assertThat(rig.state("b")).isEqualTo(NodeState.DEAD);
-            rig.intake.alive(alive("b", 2, ELSEWHERE));
+            rig.router.alive(alive("b", 2, ELSEWHERE));
             assertThat(rig.entry("b").address()).isEqualTo(ELSEWHERE);
         }
 
         @Test
         void newInstanceIsToldToRefuteAccusationsAgainstTheOldOne() {
             bIs(NodeState.DEAD);
-            rig.intake.dead(dead("b", 6, "c"));
-            rig.intake.alive(alive("b", 1, ELSEWHERE));
+            rig.router.dead(dead("b", 6, "c"));
+            rig.router.alive(alive("b", 1, ELSEWHERE));
             rig.transport.sent.clear();
             rig.time.advance(Duration.ofSeconds(1).plusNanos(1));
             assertThat(rig.state("b")).isEqualTo(NodeState.DEAD);
@@ -337,16 +337,16 @@ class MembershipTest {
                     .filteredOn(packet -> packet.to().equals(ELSEWHERE.socketAddress()))
                     .singleElement()
                     .satisfies(packet -> assertThat(rig.open(packet.bytes())).containsExactly(suspect("b", 6, "a")));
-            rig.intake.alive(alive("b", 7, ELSEWHERE));
+            rig.router.alive(alive("b", 7, ELSEWHERE));
             assertThat(rig.state("b")).isEqualTo(NodeState.ALIVE);
         }
 
         @Test
         void oldInstanceKeepsItsNameIfItRefutesInTime() {
             bIs(NodeState.ALIVE);
-            rig.intake.alive(alive("b", 2, ELSEWHERE));
-            rig.intake.dead(dead("b", 1, "c"));
-            rig.intake.alive(alive("b", 2));
+            rig.router.alive(alive("b", 2, ELSEWHERE));
+            rig.router.dead(dead("b", 1, "c"));
+            rig.router.alive(alive("b", 2));
             rig.time.advance(Duration.ofMinutes(1));
             assertThat(rig.state("b")).isEqualTo(NodeState.ALIVE);
             assertThat(rig.entry("b").address()).isEqualTo(addressOf("b"));
@@ -358,7 +358,7 @@ class MembershipTest {
 
         @Test
         void isIgnoredAsAPredecessorAtThisAddress() {
-            rig.intake.alive(alive("b", 1, addressOf("a")));
+            rig.router.alive(alive("b", 1, addressOf("a")));
             assertThat(rig.table.get("b")).isNull();
             expectNothingHappened();
         }
@@ -366,9 +366,9 @@ class MembershipTest {
         @Test
         void logsAPeerThatAnnouncesTheSameAddress() {
             try (RecordedLog log = new RecordedLog()) {
-                rig.intake.merge(List.of(told("old", addressOf("a")), told("c", addressOf("c"))), () -> {});
+                rig.router.merge(List.of(told("old", addressOf("a")), told("c", addressOf("c"))), () -> {});
                 assertThat(log.messagesOf("OwnState")).noneMatch(line -> line.contains("advertise"));
-                rig.intake.merge(List.of(told("b", addressOf("a")), told("a", addressOf("a"))), () -> {});
+                rig.router.merge(List.of(told("b", addressOf("a")), told("a", addressOf("a"))), () -> {});
                 assertThat(log.messagesOf("OwnState"))
                         .filteredOn(line -> line.contains("gossip.advertise-address"))
                         .singleElement()
@@ -388,7 +388,7 @@ class MembershipTest {
         @Test
         void itIsSuspectWithoutAnEventAndTheSuspicionIsPassedOnAsRaised() {
             bIs(NodeState.ALIVE);
-            rig.intake.suspect(suspect("b", 1, "c"));
+            rig.router.suspect(suspect("b", 1, "c"));
             assertThat(rig.state("b")).isEqualTo(NodeState.SUSPECT);
             assertThat(rig.application.takeEvents()).isEmpty();
             assertThat(rig.news()).containsExactly(suspect("b", 1, "c"));
@@ -398,26 +398,26 @@ class MembershipTest {
         @Test
         void higherIncarnationIsAdopted() {
             bIs(NodeState.ALIVE);
-            rig.intake.suspect(suspect("b", 5, "c"));
+            rig.router.suspect(suspect("b", 5, "c"));
             assertThat(rig.incarnation("b")).isEqualTo(5);
-            rig.intake.alive(alive("b", 5));
+            rig.router.alive(alive("b", 5));
             assertThat(rig.state("b")).isEqualTo(NodeState.SUSPECT);
-            rig.intake.alive(alive("b", 6));
+            rig.router.alive(alive("b", 6));
             assertThat(rig.state("b")).isEqualTo(NodeState.ALIVE);
         }
 
         @Test
         void aLowerIncarnationIsIgnored() {
-            rig.intake.alive(alive("b", 5));
+            rig.router.alive(alive("b", 5));
             rig.forget();
-            rig.intake.suspect(suspect("b", 4, "c"));
+            rig.router.suspect(suspect("b", 4, "c"));
             assertThat(rig.state("b")).isEqualTo(NodeState.ALIVE);
             expectNothingHappened();
         }
 
         @Test
         void unknownNodeStaysUnknown() {
-            rig.intake.suspect(suspect("b", 1, "c"));
+            rig.router.suspect(suspect("b", 1, "c"));
             assertThat(rig.table.get("b")).isNull();
             expectNothingHappened();
         }
@@ -428,7 +428,7 @@ class MembershipTest {
                 names = {"DEAD", "LEFT"})
         void goneNodeStaysGone(NodeState gone) {
             bIs(gone);
-            rig.intake.suspect(suspect("b", 9, "c"));
+            rig.router.suspect(suspect("b", 9, "c"));
             assertThat(rig.state("b")).isEqualTo(gone);
             assertThat(rig.incarnation("b")).isEqualTo(1);
             expectNothingHappened();
@@ -450,11 +450,11 @@ class MembershipTest {
         @Test
         void confirmationsShortenItsTime() {
             for (String name : List.of("c", "d", "e")) {
-                rig.intake.alive(alive(name, 1));
+                rig.router.alive(alive(name, 1));
             }
             bIs(NodeState.SUSPECT);
-            rig.intake.suspect(suspect("b", 1, "d"));
-            rig.intake.suspect(suspect("b", 1, "e"));
+            rig.router.suspect(suspect("b", 1, "d"));
+            rig.router.suspect(suspect("b", 1, "e"));
             rig.time.advance(Duration.ofMillis(3999));
             assertThat(rig.state("b")).isEqualTo(NodeState.SUSPECT);
             rig.time.advance(Duration.ofMillis(1));
@@ -465,7 +465,7 @@ class MembershipTest {
         @Test
         void unconfirmedSuspicionRunsItsFullTimeAndIsReported() {
             for (String name : List.of("c", "d", "e")) {
-                rig.intake.alive(alive(name, 1));
+                rig.router.alive(alive(name, 1));
             }
             bIs(NodeState.SUSPECT);
             rig.time.advance(Duration.ofMillis(23_999));
@@ -478,20 +478,20 @@ class MembershipTest {
         @Test
         void eachConfirmationIsPassedOnOnceUpToTheExpectedNumber() {
             for (String name : List.of("c", "d", "e", "f")) {
-                rig.intake.alive(alive(name, 1));
+                rig.router.alive(alive(name, 1));
             }
             bIs(NodeState.SUSPECT);
-            rig.intake.suspect(suspect("b", 1, "c"));
+            rig.router.suspect(suspect("b", 1, "c"));
             assertThat(rig.news()).as("the first suspector again").isEmpty();
-            rig.intake.suspect(suspect("b", 1, "d"));
+            rig.router.suspect(suspect("b", 1, "d"));
             assertThat(rig.news()).containsExactly(suspect("b", 1, "d"));
             rig.forget();
-            rig.intake.suspect(suspect("b", 1, "d"));
+            rig.router.suspect(suspect("b", 1, "d"));
             assertThat(rig.news()).as("the same again").isEmpty();
-            rig.intake.suspect(suspect("b", 1, "e"));
+            rig.router.suspect(suspect("b", 1, "e"));
             assertThat(rig.news()).containsExactly(suspect("b", 1, "e"));
             rig.forget();
-            rig.intake.suspect(suspect("b", 1, "f"));
+            rig.router.suspect(suspect("b", 1, "f"));
             assertThat(rig.news()).as("one more than needed").isEmpty();
         }
 
@@ -499,8 +499,8 @@ class MembershipTest {
         void ifItsHostRefusesConnectionsItIsAvoidedAndItsTimeDoesNotRun() {
             bIs(NodeState.ALIVE);
             Suspect refusal = new Suspect(1, "b", "c", true);
-            rig.intake.suspect(refusal);
-            rig.intake.suspect(new Suspect(1, "b", "d", true));
+            rig.router.suspect(refusal);
+            rig.router.suspect(new Suspect(1, "b", "d", true));
             assertThat(rig.application.takeEvents()).containsExactly("refused b");
             assertThat(rig.news()).containsExactly(refusal);
             assertThat(rig.state("b")).isEqualTo(NodeState.ALIVE);
@@ -510,33 +510,33 @@ class MembershipTest {
         @Test
         void aRefusalThatNoSilenceFollowsIsForgottenAndCountsOnceForEachIncarnation() {
             bIs(NodeState.ALIVE);
-            rig.intake.suspect(new Suspect(1, "b", "c", true));
+            rig.router.suspect(new Suspect(1, "b", "c", true));
             rig.advanceMillis(4000);
-            rig.intake.suspect(new Suspect(1, "b", "c", true));
+            rig.router.suspect(new Suspect(1, "b", "c", true));
             assertThat(rig.application.takeEvents()).containsExactly("refused b");
             assertThat(rig.application.reannounced).containsExactly("b@1");
-            rig.intake.alive(alive("b", 2));
-            rig.intake.suspect(new Suspect(2, "b", "c", true));
+            rig.router.alive(alive("b", 2));
+            rig.router.suspect(new Suspect(2, "b", "c", true));
             assertThat(rig.application.takeEvents()).containsExactly("refused b");
         }
 
         @Test
         void aRefusalOfAnotherIncarnationOrOfThisNodeIsIgnored() {
             bIs(NodeState.ALIVE);
-            rig.intake.suspect(new Suspect(2, "b", "c", true));
-            rig.intake.suspect(new Suspect(1, "a", "c", true));
+            rig.router.suspect(new Suspect(2, "b", "c", true));
+            rig.router.suspect(new Suspect(1, "a", "c", true));
             expectNothingHappened();
         }
 
         @Test
         void suspicionOfALaterIncarnationRestartsTheTimeout() {
-            List.of("c", "d", "e").forEach(name -> rig.intake.alive(alive(name, 1)));
+            List.of("c", "d", "e").forEach(name -> rig.router.alive(alive(name, 1)));
             bIs(NodeState.SUSPECT);
-            rig.intake.suspect(suspect("b", 1, "d"));
+            rig.router.suspect(suspect("b", 1, "d"));
             rig.time.advance(Duration.ofSeconds(5));
             rig.forget();
 
-            rig.intake.suspect(suspect("b", 2, "e"));
+            rig.router.suspect(suspect("b", 2, "e"));
             assertThat(rig.incarnation("b")).isEqualTo(2);
             assertThat(rig.news()).containsExactly(suspect("b", 2, "e"));
             assertThat(rig.membership.suspicions())
@@ -547,9 +547,9 @@ class MembershipTest {
         @Test
         void withoutRefinementALaterIncarnationConfirmsTheExistingSuspicion() {
             rig = new Rig(settings -> settings.without(Refinement.LATER_SUSPICION_IS_NEW));
-            List.of("b", "c", "d", "e").forEach(name -> rig.intake.alive(alive(name, 1)));
-            rig.intake.suspect(suspect("b", 1, "c"));
-            rig.intake.suspect(suspect("b", 2, "e"));
+            List.of("b", "c", "d", "e").forEach(name -> rig.router.alive(alive(name, 1)));
+            rig.router.suspect(suspect("b", 1, "c"));
+            rig.router.suspect(suspect("b", 2, "e"));
             assertThat(rig.incarnation("b")).isEqualTo(1);
             assertThat(rig.membership.suspicions())
                     .extracting(Inspection.RunningSuspicion::confirmations)
@@ -558,39 +558,39 @@ class MembershipTest {
 
         @Test
         void confirmationsOfAnEarlierIncarnationNoLongerCount() {
-            List.of("c", "d", "e").forEach(name -> rig.intake.alive(alive(name, 1)));
+            List.of("c", "d", "e").forEach(name -> rig.router.alive(alive(name, 1)));
             bIs(NodeState.SUSPECT);
-            rig.intake.suspect(suspect("b", 2, "e"));
+            rig.router.suspect(suspect("b", 2, "e"));
             rig.forget();
 
-            rig.intake.alive(alive("b", 2));
-            rig.intake.suspect(suspect("b", 1, "d"));
-            rig.intake.dead(dead("b", 1, "d"));
+            rig.router.alive(alive("b", 2));
+            rig.router.suspect(suspect("b", 1, "d"));
+            rig.router.dead(dead("b", 1, "d"));
             expectNothingHappened();
-            rig.intake.alive(alive("b", 3));
+            rig.router.alive(alive("b", 3));
             assertThat(rig.state("b")).isEqualTo(NodeState.ALIVE);
         }
 
         @Test
         void oldSuspicionIsNotAConfirmation() {
             for (String name : List.of("c", "d", "e")) {
-                rig.intake.alive(alive(name, 1));
+                rig.router.alive(alive(name, 1));
             }
-            rig.intake.alive(alive("b", 4));
-            rig.intake.suspect(suspect("b", 4, "c"));
+            rig.router.alive(alive("b", 4));
+            rig.router.suspect(suspect("b", 4, "c"));
             rig.forget();
-            rig.intake.suspect(suspect("b", 3, "d"));
+            rig.router.suspect(suspect("b", 3, "d"));
             expectNothingHappened();
         }
 
         @Test
         void onlyAliveMembersAreWaitedFor() {
             for (String name : List.of("c", "d", "e", "f")) {
-                rig.intake.alive(alive(name, 1));
+                rig.router.alive(alive(name, 1));
             }
-            rig.intake.dead(left("d", 1));
-            rig.intake.dead(dead("e", 1, "c"));
-            rig.intake.suspect(suspect("f", 1, "c"));
+            rig.router.dead(left("d", 1));
+            rig.router.dead(dead("e", 1, "c"));
+            rig.router.suspect(suspect("f", 1, "c"));
             // Alive are a, b and c: no two nodes are left to confirm c's suspicion of b.
             bIs(NodeState.SUSPECT);
             rig.time.advance(Duration.ofSeconds(4));
@@ -600,8 +600,8 @@ class MembershipTest {
         @Test
         void theTimeGrowsWithAllNodesKnown() {
             for (int i = 0; i < 98; i++) {
-                rig.intake.alive(new Alive(1, "n" + i, Say.address("10.0.1." + i, 1), Bytes.EMPTY, Say.VERSIONS));
-                rig.intake.dead(left("n" + i, 1));
+                rig.router.alive(new Alive(1, "n" + i, Say.address("10.0.1." + i, 1), Bytes.EMPTY, Say.VERSIONS));
+                rig.router.dead(left("n" + i, 1));
             }
             bIs(NodeState.SUSPECT);
             rig.time.advance(Duration.ofMillis(7999));
@@ -627,8 +627,8 @@ class MembershipTest {
         void aSecondSuspicionAfterARefutationHasItsOwnTime() {
             bIs(NodeState.SUSPECT);
             rig.time.advance(Duration.ofSeconds(3));
-            rig.intake.alive(alive("b", 2));
-            rig.intake.suspect(suspect("b", 2, "c"));
+            rig.router.alive(alive("b", 2));
+            rig.router.suspect(suspect("b", 2, "c"));
             rig.time.advance(Duration.ofMillis(3999));
             assertThat(rig.state("b")).isEqualTo(NodeState.SUSPECT);
             rig.time.advance(Duration.ofMillis(1));
@@ -645,7 +645,7 @@ class MembershipTest {
                 names = {"ALIVE", "SUSPECT"})
         void aMemberIsDead(NodeState member) {
             bIs(member);
-            rig.intake.dead(dead("b", 1, "c"));
+            rig.router.dead(dead("b", 1, "c"));
             assertThat(rig.state("b")).isEqualTo(NodeState.DEAD);
             assertThat(rig.application.takeEvents()).containsExactly("left b DEAD");
             assertThat(rig.news()).containsExactly(dead("b", 1, "c"));
@@ -658,7 +658,7 @@ class MembershipTest {
                 names = {"ALIVE", "SUSPECT"})
         void nodeThatReportsItselfHasLeft(NodeState member) {
             bIs(member);
-            rig.intake.dead(left("b", 1));
+            rig.router.dead(left("b", 1));
             assertThat(rig.state("b")).isEqualTo(NodeState.LEFT);
             assertThat(rig.application.takeEvents()).containsExactly("left b LEFT");
             assertThat(rig.news()).containsExactly(left("b", 1));
@@ -667,7 +667,7 @@ class MembershipTest {
         @Test
         void theEventTellsTheStateAndTheIncarnation() {
             bIs(NodeState.ALIVE);
-            rig.intake.dead(dead("b", 4, "c"));
+            rig.router.dead(dead("b", 4, "c"));
             Node node = rig.application.events.get(0).node();
             assertThat(node.state()).isEqualTo(NodeState.DEAD);
             assertThat(node.incarnation()).isEqualTo(4);
@@ -675,18 +675,18 @@ class MembershipTest {
 
         @Test
         void aLowerIncarnationIsIgnored() {
-            rig.intake.alive(alive("b", 5));
+            rig.router.alive(alive("b", 5));
             rig.forget();
-            rig.intake.dead(dead("b", 4, "c"));
-            rig.intake.dead(left("b", 4));
+            rig.router.dead(dead("b", 4, "c"));
+            rig.router.dead(left("b", 4));
             assertThat(rig.state("b")).isEqualTo(NodeState.ALIVE);
             expectNothingHappened();
         }
 
         @Test
         void unknownNodeStaysUnknown() {
-            rig.intake.dead(dead("b", 1, "c"));
-            rig.intake.dead(left("b", 1));
+            rig.router.dead(dead("b", 1, "c"));
+            rig.router.dead(left("b", 1));
             assertThat(rig.table.get("b")).isNull();
             expectNothingHappened();
         }
@@ -697,8 +697,8 @@ class MembershipTest {
                 names = {"DEAD", "LEFT"})
         void goneNodeKeepsItsState(NodeState gone) {
             bIs(gone);
-            rig.intake.dead(dead("b", 7, "c"));
-            rig.intake.dead(left("b", 8));
+            rig.router.dead(dead("b", 7, "c"));
+            rig.router.dead(left("b", 8));
             assertThat(rig.state("b")).isEqualTo(gone);
             assertThat(rig.incarnation("b")).isEqualTo(1);
             expectNothingHappened();
@@ -707,10 +707,10 @@ class MembershipTest {
         @Test
         void itsSuspicionEnds() {
             for (String name : List.of("c", "d", "e")) {
-                rig.intake.alive(alive(name, 1));
+                rig.router.alive(alive(name, 1));
             }
             bIs(NodeState.SUSPECT);
-            rig.intake.dead(left("b", 1));
+            rig.router.dead(left("b", 1));
             rig.forget();
             rig.time.advance(Duration.ofHours(1));
             assertThat(rig.state("b")).isEqualTo(NodeState.LEFT);
@@ -760,22 +760,22 @@ class MembershipTest {
     })
     void movesFromStateToStateAsTheTableSays(String before, String input, String after, String event) {
         if (!before.equals("unknown")) {
-            rig.intake.alive(alive("b", 5));
+            rig.router.alive(alive("b", 5));
             switch (NodeState.valueOf(before)) {
                 case ALIVE -> {}
-                case SUSPECT -> rig.intake.suspect(suspect("b", 5, "c"));
-                case DEAD -> rig.intake.dead(dead("b", 5, "c"));
-                case LEFT -> rig.intake.dead(left("b", 5));
+                case SUSPECT -> rig.router.suspect(suspect("b", 5, "c"));
+                case DEAD -> rig.router.dead(dead("b", 5, "c"));
+                case LEFT -> rig.router.dead(left("b", 5));
             }
         }
         rig.forget();
         String[] words = input.split(" ", -1);
         long incarnation = words.length > 1 ? Long.parseLong(words[1]) : 0;
         switch (words[0]) {
-            case "alive" -> rig.intake.alive(alive("b", incarnation, words.length > 2 ? words[2] : ""));
-            case "suspect" -> rig.intake.suspect(suspect("b", incarnation, "d"));
-            case "dead" -> rig.intake.dead(dead("b", incarnation, "d"));
-            case "left" -> rig.intake.dead(left("b", incarnation));
+            case "alive" -> rig.router.alive(alive("b", incarnation, words.length > 2 ? words[2] : ""));
+            case "suspect" -> rig.router.suspect(suspect("b", incarnation, "d"));
+            case "dead" -> rig.router.dead(dead("b", incarnation, "d"));
+            case "left" -> rig.router.dead(left("b", incarnation));
             default -> rig.time.advance(Duration.ofSeconds(25));
         }
         MemberEntry entry = rig.table.get("b");
@@ -792,41 +792,41 @@ class MembershipTest {
                 names = {"DEAD", "LEFT"})
         void anAnnouncementThatComesLateDoesNotBringItBack(NodeState gone) {
             bIs(gone);
-            rig.intake.dead(dead("b", 4, "c"));
-            rig.intake.alive(alive("b", 2));
-            rig.intake.alive(alive("b", 4));
+            rig.router.dead(dead("b", 4, "c"));
+            rig.router.alive(alive("b", 2));
+            rig.router.alive(alive("b", 4));
             assertThat(rig.state("b")).isEqualTo(gone);
             assertThat(rig.incarnation("b")).isEqualTo(1);
             expectNothingHappened();
-            rig.intake.alive(alive("b", 5));
+            rig.router.alive(alive("b", 5));
             assertThat(rig.state("b")).isEqualTo(NodeState.ALIVE);
         }
 
         @Test
         void aSuspicionCountsAsMuchAsADeath() {
             bIs(NodeState.DEAD);
-            rig.intake.suspect(suspect("b", 4, "c"));
-            rig.intake.alive(alive("b", 4));
+            rig.router.suspect(suspect("b", 4, "c"));
+            rig.router.alive(alive("b", 4));
             assertThat(rig.state("b")).isEqualTo(NodeState.DEAD);
         }
 
         @Test
         void olderAccusationsDoNotReplaceANewerOne() {
             bIs(NodeState.DEAD);
-            rig.intake.dead(dead("b", 4, "c"));
-            rig.intake.suspect(suspect("b", 2, "c"));
-            rig.intake.dead(dead("b", 3, "c"));
-            rig.intake.alive(alive("b", 4));
+            rig.router.dead(dead("b", 4, "c"));
+            rig.router.suspect(suspect("b", 2, "c"));
+            rig.router.dead(dead("b", 3, "c"));
+            rig.router.alive(alive("b", 4));
             assertThat(rig.state("b")).isEqualTo(NodeState.DEAD);
         }
 
         @Test
         void theOldAccusationIsForgottenOnceItIsBack() {
             bIs(NodeState.LEFT);
-            rig.intake.suspect(suspect("b", 9, "c"));
-            rig.intake.alive(alive("b", 1, ELSEWHERE)); // another node, with its own incarnations
-            rig.intake.dead(dead("b", 1, "c"));
-            rig.intake.alive(alive("b", 2, ELSEWHERE));
+            rig.router.suspect(suspect("b", 9, "c"));
+            rig.router.alive(alive("b", 1, ELSEWHERE)); // another node, with its own incarnations
+            rig.router.dead(dead("b", 1, "c"));
+            rig.router.alive(alive("b", 2, ELSEWHERE));
             assertThat(rig.state("b")).isEqualTo(NodeState.ALIVE);
         }
     }
@@ -836,7 +836,7 @@ class MembershipTest {
 
         @Test
         void echoOfItsOwnAnnouncementIsIgnored() {
-            rig.intake.alive(alive("a", 1));
+            rig.router.alive(alive("a", 1));
             assertThat(rig.incarnation("a")).isEqualTo(1);
             assertThat(rig.health.score()).isZero();
             expectNothingHappened();
@@ -844,23 +844,23 @@ class MembershipTest {
 
         @Test
         void oldAnnouncementIsIgnored() {
-            rig.intake.suspect(suspect("a", 1, "b"));
+            rig.router.suspect(suspect("a", 1, "b"));
             rig.forget();
-            rig.intake.alive(alive("a", 1, "old meta"));
+            rig.router.alive(alive("a", 1, "old meta"));
             assertThat(rig.incarnation("a")).isEqualTo(2);
             expectNothingHappened();
         }
 
         @Test
         void itRefutesAnAnnouncementFromBeforeItsRestart() {
-            rig.intake.alive(alive("a", 7));
+            rig.router.alive(alive("a", 7));
             assertThat(rig.incarnation("a")).isEqualTo(8);
             assertThat(rig.news()).containsExactly(alive("a", 8));
         }
 
         @Test
         void itRefutesForeignMetaAndKeepsItsOwn() {
-            rig.intake.alive(alive("a", 1, "foreign"));
+            rig.router.alive(alive("a", 1, "foreign"));
             assertThat(rig.news()).containsExactly(alive("a", 2));
             assertThat(rig.entry("a").meta().isEmpty()).isTrue();
             assertThat(rig.application.takeEvents()).isEmpty();
@@ -868,14 +868,14 @@ class MembershipTest {
 
         @Test
         void itRefutesForeignVersionsAndKeepsItsOwn() {
-            rig.intake.alive(alive("a", 1, new Versions(1, 4, 2, 0, 0, 0)));
+            rig.router.alive(alive("a", 1, new Versions(1, 4, 2, 0, 0, 0)));
             assertThat(rig.news()).containsExactly(alive("a", 2));
             assertThat(rig.entry("a").versions()).isEqualTo(Say.VERSIONS);
         }
 
         @Test
         void itRefutesSuspicion() {
-            rig.intake.suspect(suspect("a", 1, "b"));
+            rig.router.suspect(suspect("a", 1, "b"));
             assertThat(rig.state("a")).isEqualTo(NodeState.ALIVE);
             assertThat(rig.incarnation("a")).isEqualTo(2);
             assertThat(rig.news()).containsExactly(alive("a", 2));
@@ -888,7 +888,7 @@ class MembershipTest {
 
         @Test
         void itRefutesItsDeath() {
-            rig.intake.dead(dead("a", 1, "b"));
+            rig.router.dead(dead("a", 1, "b"));
             assertThat(rig.state("a")).isEqualTo(NodeState.ALIVE);
             assertThat(rig.news()).containsExactly(alive("a", 2));
             assertThat(rig.metrics.died).isZero();
@@ -896,17 +896,17 @@ class MembershipTest {
 
         @Test
         void itRefutesALeaveThatItNeverAnnounced() {
-            rig.intake.dead(left("a", 1));
+            rig.router.dead(left("a", 1));
             assertThat(rig.state("a")).isEqualTo(NodeState.ALIVE);
             assertThat(rig.news()).containsExactly(alive("a", 2));
         }
 
         @Test
         void oldAccusationsAreIgnored() {
-            rig.intake.suspect(suspect("a", 5, "b"));
+            rig.router.suspect(suspect("a", 5, "b"));
             rig.forget();
-            rig.intake.suspect(suspect("a", 5, "b"));
-            rig.intake.dead(dead("a", 5, "b"));
+            rig.router.suspect(suspect("a", 5, "b"));
+            rig.router.dead(dead("a", 5, "b"));
             assertThat(rig.incarnation("a")).isEqualTo(6);
             assertThat(rig.health.score()).isEqualTo(1);
             expectNothingHappened();
@@ -914,47 +914,47 @@ class MembershipTest {
 
         @Test
         void defendsItselfLikeGoInTheBehaviourVectors() {
-            rig.intake.suspect(suspect("a", 1, "b"));
+            rig.router.suspect(suspect("a", 1, "b"));
             assertThat(rig.incarnation("a")).isEqualTo(2);
-            rig.intake.suspect(suspect("a", 1, "b"));
+            rig.router.suspect(suspect("a", 1, "b"));
             assertThat(rig.incarnation("a")).isEqualTo(2);
-            rig.intake.suspect(suspect("a", 10, "b"));
+            rig.router.suspect(suspect("a", 10, "b"));
             assertThat(rig.incarnation("a")).isEqualTo(11);
-            rig.intake.dead(dead("a", 10, "b"));
+            rig.router.dead(dead("a", 10, "b"));
             assertThat(rig.incarnation("a")).isEqualTo(11);
-            rig.intake.dead(dead("a", 11, "b"));
+            rig.router.dead(dead("a", 11, "b"));
             assertThat(rig.incarnation("a")).isEqualTo(12);
-            rig.intake.suspect(suspect("a", 12, "b"));
+            rig.router.suspect(suspect("a", 12, "b"));
             assertThat(rig.health.score()).isEqualTo(4);
         }
 
         @Test
         void seesOthersLikeGoInTheBehaviourVectors() {
             bIs(NodeState.ALIVE);
-            rig.intake.suspect(suspect("b", 5, "c"));
+            rig.router.suspect(suspect("b", 5, "c"));
             assertThat(rig.entry("b").snapshot().state()).isEqualTo(NodeState.SUSPECT);
             assertThat(rig.incarnation("b")).isEqualTo(5);
-            rig.intake.alive(alive("b", 5));
+            rig.router.alive(alive("b", 5));
             assertThat(rig.state("b")).isEqualTo(NodeState.SUSPECT);
-            rig.intake.alive(alive("b", 6));
+            rig.router.alive(alive("b", 6));
             assertThat(rig.state("b")).isEqualTo(NodeState.ALIVE);
-            rig.intake.dead(left("b", 6));
+            rig.router.dead(left("b", 6));
             assertThat(rig.state("b")).isEqualTo(NodeState.LEFT);
-            rig.intake.alive(alive("b", 6, ELSEWHERE));
+            rig.router.alive(alive("b", 6, ELSEWHERE));
             assertThat(rig.state("b")).isEqualTo(NodeState.ALIVE);
             assertThat(rig.application.takeEvents()).containsExactly("left b LEFT", "joined b");
         }
 
         @Test
         void aNewerRefutationReplacesTheOneBefore() {
-            rig.intake.suspect(suspect("a", 1, "b"));
-            rig.intake.suspect(suspect("a", 2, "b"));
+            rig.router.suspect(suspect("a", 1, "b"));
+            rig.router.suspect(suspect("a", 2, "b"));
             assertThat(rig.news()).containsExactly(alive("a", 3));
         }
 
         @Test
         void itsNextAnnouncementGoesOnFromTheRefutation() {
-            rig.intake.suspect(suspect("a", 41, "b"));
+            rig.router.suspect(suspect("a", 41, "b"));
             rig.own.announce(addressOf("a"), Say.text("new"), () -> {});
             assertThat(rig.incarnation("a")).isEqualTo(43);
             assertThat(rig.news()).containsExactly(alive("a", 43, "new"));
@@ -964,33 +964,33 @@ class MembershipTest {
         void aRefutationTellsItsAddressMetaAndVersions() {
             rig.own.announce(addressOf("a"), Say.text("mine"), () -> {});
             rig.forget();
-            rig.intake.suspect(suspect("a", 2, "b"));
+            rig.router.suspect(suspect("a", 2, "b"));
             assertThat(rig.news()).containsExactly(alive("a", 3, "mine"));
         }
 
         @Test
         void itUsesTheLastIncarnationButNeverStartsAgainFromZero() {
-            rig.entry("a").incarnation(HIGHEST - 1);
-            rig.intake.suspect(suspect("a", HIGHEST - 1, "b"));
-            assertThat(rig.incarnation("a")).isEqualTo(HIGHEST);
+            rig.entry("a").incarnation(MAX_INCARNATION - 1);
+            rig.router.suspect(suspect("a", MAX_INCARNATION - 1, "b"));
+            assertThat(rig.incarnation("a")).isEqualTo(MAX_INCARNATION);
             rig.forget();
-            rig.intake.suspect(suspect("a", HIGHEST, "b"));
-            rig.intake.dead(dead("a", HIGHEST, "b"));
-            assertThat(rig.incarnation("a")).isEqualTo(HIGHEST);
+            rig.router.suspect(suspect("a", MAX_INCARNATION, "b"));
+            rig.router.dead(dead("a", MAX_INCARNATION, "b"));
+            assertThat(rig.incarnation("a")).isEqualTo(MAX_INCARNATION);
             assertThat(rig.state("a")).isEqualTo(NodeState.ALIVE);
             expectNothingHappened();
         }
 
         @Test
         void itsAnnouncementsNeverExceedTheLastIncarnation() {
-            rig.entry("a").incarnation(HIGHEST - 1);
-            rig.intake.suspect(suspect("a", HIGHEST - 1, "b"));
+            rig.entry("a").incarnation(MAX_INCARNATION - 1);
+            rig.router.suspect(suspect("a", MAX_INCARNATION - 1, "b"));
             rig.forget();
             rig.own.announce(addressOf("a"), Say.text("new"), () -> {});
-            assertThat(rig.incarnation("a")).isEqualTo(HIGHEST);
+            assertThat(rig.incarnation("a")).isEqualTo(MAX_INCARNATION);
             assertThat(rig.news())
                     .allSatisfy(message ->
-                            assertThat(((Alive) message).incarnation()).isEqualTo(HIGHEST));
+                            assertThat(((Alive) message).incarnation()).isEqualTo(MAX_INCARNATION));
         }
     }
 
@@ -1047,7 +1047,7 @@ class MembershipTest {
 
         @Test
         void itLeavesWithTheIncarnationItHas() {
-            rig.intake.suspect(suspect("a", 7, "b"));
+            rig.router.suspect(suspect("a", 7, "b"));
             rig.own.leave(() -> {});
             assertThat(rig.news()).containsExactly(left("a", 8));
         }
@@ -1068,10 +1068,10 @@ class MembershipTest {
         void nothingBringsItBack() {
             rig.own.leave(() -> {});
             rig.forget();
-            rig.intake.alive(alive("a", 9));
-            rig.intake.alive(alive("a", 9, ELSEWHERE));
-            rig.intake.suspect(suspect("a", 9, "b"));
-            rig.intake.dead(dead("a", 9, "b"));
+            rig.router.alive(alive("a", 9));
+            rig.router.alive(alive("a", 9, ELSEWHERE));
+            rig.router.suspect(suspect("a", 9, "b"));
+            rig.router.dead(dead("a", 9, "b"));
             assertThat(rig.state("a")).isEqualTo(NodeState.LEFT);
             assertThat(rig.incarnation("a")).isEqualTo(1);
             assertThat(rig.application.conflicts).isEmpty();
@@ -1082,7 +1082,7 @@ class MembershipTest {
         @Test
         void keepsReceivingUpdatesAboutOthers() {
             rig.own.leave(() -> {});
-            rig.intake.alive(alive("b", 1));
+            rig.router.alive(alive("b", 1));
             assertThat(rig.state("b")).isEqualTo(NodeState.ALIVE);
         }
     }
@@ -1120,7 +1120,7 @@ class MembershipTest {
         }
 
         @Test
-        void hearsayOfALaterIncarnationSuspectsAnew() {
+        void aSecondHandSuspicionOfALaterIncarnationSuspectsAnew() {
             bIs(NodeState.SUSPECT);
             merge(List.of(known("b", 2, NodeState.DEAD)));
             assertThat(rig.incarnation("b")).isEqualTo(2);
@@ -1128,8 +1128,8 @@ class MembershipTest {
         }
 
         @Test
-        void hearsayConfirmsNoSuspicion() {
-            List.of("c", "d", "e", "f").forEach(name -> rig.intake.alive(alive(name, 1)));
+        void aSecondHandSuspicionConfirmsNothing() {
+            List.of("c", "d", "e", "f").forEach(name -> rig.router.alive(alive(name, 1)));
             bIs(NodeState.SUSPECT);
             merge(List.of(known("b", 1, NodeState.DEAD)));
             assertThat(rig.membership.suspicions())
@@ -1141,9 +1141,9 @@ class MembershipTest {
         @Test
         void withoutRefinementItConfirmsOne() {
             rig = new Rig(settings -> settings.without(Refinement.HEARSAY_CONFIRMS_NOTHING));
-            List.of("b", "c", "d", "e").forEach(name -> rig.intake.alive(alive(name, 1)));
-            rig.intake.suspect(suspect("b", 1, "c"));
-            rig.intake.merge(List.of(known("b", 1, NodeState.DEAD)), () -> {});
+            List.of("b", "c", "d", "e").forEach(name -> rig.router.alive(alive(name, 1)));
+            rig.router.suspect(suspect("b", 1, "c"));
+            rig.router.merge(List.of(known("b", 1, NodeState.DEAD)), () -> {});
             assertThat(rig.membership.suspicions())
                     .extracting(Inspection.RunningSuspicion::confirmations)
                     .containsExactly(1);
@@ -1191,9 +1191,9 @@ class MembershipTest {
         @Test
         void noAccusationDrivesANodeToItsLastIncarnation() {
             bIs(NodeState.ALIVE);
-            rig.intake.suspect(suspect("b", ABSURD, "c"));
-            rig.intake.dead(dead("b", HIGHEST, "c"));
-            rig.intake.dead(left("b", ABSURD));
+            rig.router.suspect(suspect("b", ABSURD, "c"));
+            rig.router.dead(dead("b", MAX_INCARNATION, "c"));
+            rig.router.dead(left("b", ABSURD));
             assertThat(rig.state("b")).isEqualTo(NodeState.ALIVE);
             assertThat(rig.incarnation("b")).isEqualTo(1);
             expectNothingHappened();
@@ -1203,27 +1203,27 @@ class MembershipTest {
         @Test
         void noAnnouncementDrivesANodeToItsLastIncarnation() {
             bIs(NodeState.ALIVE);
-            rig.intake.alive(alive("b", ABSURD, "forged"));
+            rig.router.alive(alive("b", ABSURD, "forged"));
             assertThat(rig.incarnation("b")).isEqualTo(1);
             expectNothingHappened();
         }
 
         @Test
         void unknownNodeIsNotAddedWithItBecauseItCouldNeverRefuteIt() {
-            rig.intake.alive(alive("c", ABSURD, "forged"));
+            rig.router.alive(alive("c", ABSURD, "forged"));
             assertThat(rig.table.get("c")).isNull();
-            rig.intake.alive(alive("c", MessageValidator.RESERVE_FROM));
+            rig.router.alive(alive("c", MessageValidator.RESERVE_FROM));
             assertThat(rig.state("c")).isEqualTo(NodeState.ALIVE);
         }
 
         @Test
         void theNodeItselfSpendsNoIncarnationsOnIt() {
-            rig.intake.suspect(suspect("a", HIGHEST, "b"));
-            rig.intake.dead(dead("a", HIGHEST - 1, "b"));
-            rig.intake.alive(alive("a", ABSURD, "forged"));
+            rig.router.suspect(suspect("a", MAX_INCARNATION, "b"));
+            rig.router.dead(dead("a", MAX_INCARNATION - 1, "b"));
+            rig.router.alive(alive("a", ABSURD, "forged"));
             assertThat(rig.incarnation("a")).isEqualTo(1);
             expectNothingHappened();
-            rig.intake.suspect(suspect("a", 1, "b"));
+            rig.router.suspect(suspect("a", 1, "b"));
             assertThat(rig.incarnation("a")).isEqualTo(2);
         }
     }
@@ -1238,15 +1238,15 @@ class MembershipTest {
 
         @Test
         void nodeInAnAllowedNetworkIsAdded() {
-            rig.intake.alive(alive("b", 1));
+            rig.router.alive(alive("b", 1));
             assertThat(rig.state("b")).isEqualTo(NodeState.ALIVE);
-            rig.intake.alive(alive("c", 1, Say.mapped(addressOf("c"))));
+            rig.router.alive(alive("c", 1, Say.mapped(addressOf("c"))));
             assertThat(rig.state("c")).isEqualTo(NodeState.ALIVE);
         }
 
         @Test
         void nodeInAnotherNetworkStaysUnknown() {
-            rig.intake.alive(alive("b", 1, ELSEWHERE));
+            rig.router.alive(alive("b", 1, ELSEWHERE));
             assertThat(rig.table.get("b")).isNull();
             expectNothingHappened();
             assertThat(rig.metrics.rejected).containsExactly(Reason.REFUSED);
@@ -1261,7 +1261,7 @@ class MembershipTest {
         @Test
         void nameCannotMoveOutsideTheAllowedNetworks() {
             bIs(NodeState.LEFT);
-            rig.intake.alive(alive("b", 2, ELSEWHERE));
+            rig.router.alive(alive("b", 2, ELSEWHERE));
             assertThat(rig.state("b")).isEqualTo(NodeState.LEFT);
             assertThat(rig.entry("b").address()).isEqualTo(addressOf("b"));
         }
@@ -1269,7 +1269,7 @@ class MembershipTest {
         @Test
         void nameUsedOutsideIsNotAConflict() {
             bIs(NodeState.ALIVE);
-            rig.intake.alive(alive("b", 2, ELSEWHERE));
+            rig.router.alive(alive("b", 2, ELSEWHERE));
             assertThat(rig.application.conflicts).isEmpty();
         }
     }
@@ -1292,8 +1292,8 @@ class MembershipTest {
         void theNodeAndItsMetricsCountItAlike(String why, Alive news) {
             use(new Rig(settings -> settings.allowedNetworks(List.of(Cidr.parse("10.0.0.0/24")))
                     .maxMembers(news.node().equals("d") ? 2 : 3)));
-            rig.intake.alive(alive("b", 1));
-            rig.intake.alive(news);
+            rig.router.alive(alive("b", 1));
+            rig.router.alive(news);
             assertThat(rig.metrics.rejected).containsExactly(Reason.REFUSED);
             assertThat(rig.badInput.count()).as("what the node itself tells").isOne();
         }
@@ -1305,12 +1305,12 @@ class MembershipTest {
         @Test
         void strangersAreDroppedAndKnownNodesAreNot() {
             use(new Rig(settings -> settings.maxMembers(2)));
-            rig.intake.alive(alive("b", 1));
+            rig.router.alive(alive("b", 1));
             rig.forget();
-            rig.intake.alive(alive("c", 1));
+            rig.router.alive(alive("c", 1));
             assertThat(rig.table.get("c")).isNull();
             expectNothingHappened();
-            rig.intake.alive(alive("b", 2, "new"));
+            rig.router.alive(alive("b", 2, "new"));
             assertThat(rig.application.takeEvents()).containsExactly("updated b");
         }
 
@@ -1319,10 +1319,10 @@ class MembershipTest {
             use(new Rig(settings -> settings.maxMembers(2)));
             bIs(NodeState.DEAD);
             rig.time.advance(Duration.ofSeconds(1));
-            rig.intake.alive(alive("c", 1));
+            rig.router.alive(alive("c", 1));
             assertThat(rig.table.get("c")).isNull();
             rig.table.reap(0, 0, rig.loop.nanoTime());
-            rig.intake.alive(alive("c", 1));
+            rig.router.alive(alive("c", 1));
             assertThat(rig.state("c")).isEqualTo(NodeState.ALIVE);
         }
     }
@@ -1333,12 +1333,12 @@ class MembershipTest {
         @Test
         void everyPortIsOurs() {
             use(new Rig(settings -> settings.protocolVersion(1)));
-            rig.intake.alive(alive("b", 1, Say.address("10.0.0.2", 1234)));
+            rig.router.alive(alive("b", 1, Say.address("10.0.0.2", 1234)));
             assertThat(rig.entry("b").address()).isEqualTo(addressOf("b"));
         }
     }
 
     private void merge(List<Message.PushPullNode> remote) {
-        rig.intake.merge(remote, () -> {});
+        rig.router.merge(remote, () -> {});
     }
 }

@@ -22,7 +22,7 @@ class ReportersTest {
 
     @BeforeEach
     void bIsAMember() {
-        rig.intake.alive(alive("b", 1));
+        rig.router.alive(alive("b", 1));
     }
 
     private List<String> reporters() {
@@ -31,35 +31,35 @@ class ReportersTest {
 
     @Test
     void theAccuserComesFirstAndThoseThatConfirmFollow() {
-        rig.intake.suspect(suspect("b", 1, "c"));
+        rig.router.suspect(suspect("b", 1, "c"));
         assertThat(reporters()).containsExactly("c");
-        rig.intake.suspect(suspect("b", 1, "d"));
-        rig.intake.suspect(suspect("b", 1, "c"));
+        rig.router.suspect(suspect("b", 1, "d"));
+        rig.router.suspect(suspect("b", 1, "c"));
         // The cluster is too small to wait for confirmations, but they are still worth knowing.
-        rig.intake.suspect(suspect("b", 1, "a"));
-        rig.intake.dead(dead("b", 1, "e"));
+        rig.router.suspect(suspect("b", 1, "a"));
+        rig.router.dead(dead("b", 1, "e"));
         assertThat(reporters()).containsExactly("c", "d", "a");
     }
 
     @Test
     void aDeathWithoutASuspicionIsReportedByTheNodeThatDeclaredIt() {
-        rig.intake.dead(dead("b", 1, "e"));
+        rig.router.dead(dead("b", 1, "e"));
         assertThat(reporters()).containsExactly("e");
     }
 
     @Test
     void aNodeThatRefutesOrLeavesIsNotReportedByAnyNode() {
-        rig.intake.suspect(suspect("b", 1, "c"));
-        rig.intake.alive(alive("b", 2));
+        rig.router.suspect(suspect("b", 1, "c"));
+        rig.router.alive(alive("b", 2));
         assertThat(reporters()).isEmpty();
-        rig.intake.suspect(suspect("b", 2, "c"));
-        rig.intake.dead(left("b", 2));
+        rig.router.suspect(suspect("b", 2, "c"));
+        rig.router.dead(left("b", 2));
         assertThat(reporters()).isEmpty();
     }
 
     @Test
     void theStateOfAnotherNodeDoesNotSayWhichNodeNoticedTheSilence() {
-        rig.intake.merge(List.of(known("b", 1, NodeState.DEAD)), () -> {});
+        rig.router.merge(List.of(known("b", 1, NodeState.DEAD)), () -> {});
         assertThat(rig.state("b")).isEqualTo(NodeState.SUSPECT);
         assertThat(reporters()).isEmpty();
         rig.advanceMillis(60_000);
@@ -69,7 +69,7 @@ class ReportersTest {
 
     @Test
     void aRefusedConnectionIsReportedUntilItNoLongerCounts() {
-        rig.intake.suspect(new Suspect(1, "b", "c", true));
+        rig.router.suspect(new Suspect(1, "b", "c", true));
         assertThat(reporters()).containsExactly("c");
         rig.advanceMillis(4_000);
         assertThat(reporters()).isEmpty();
@@ -78,7 +78,7 @@ class ReportersTest {
     @Test
     void aFloodOfForgedReportersIsNotRemembered() {
         for (int i = 0; i < 100; i++) {
-            rig.intake.suspect(suspect("b", 1, "x" + i));
+            rig.router.suspect(suspect("b", 1, "x" + i));
         }
         assertThat(reporters()).hasSize(8).startsWith("x0", "x1");
     }

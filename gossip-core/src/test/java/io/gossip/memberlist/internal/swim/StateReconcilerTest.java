@@ -57,7 +57,7 @@ class StateReconcilerTest {
     @Test
     void aMemberThatLeftIsNotRevivedAtAnEarlierAddress() {
         rig.peer("c");
-        rig.intake.dead(Say.left("c", 1));
+        rig.router.dead(Say.left("c", 1));
         merge(known("b", 1, ALIVE), at("c", "10.0.9.3"));
         rig.advanceMillis(1000);
         assertThat(rig.state("c")).isEqualTo(NodeState.LEFT);
@@ -74,7 +74,7 @@ class StateReconcilerTest {
     @Test
     void theHelperThatHelpedLastIsAskedAgain() {
         IntStream.range(1, 100)
-                .forEach(i -> rig.intake.alive(Say.alive("far" + i, 1, Say.address("10.0.1." + i, 7946))));
+                .forEach(i -> rig.router.alive(Say.alive("far" + i, 1, Say.address("10.0.1." + i, 7946))));
         rig.probeTools.helpers().helped(List.of(rig.entry("b")));
         anAnswerThroughAHelperCounts();
     }
@@ -135,7 +135,7 @@ class StateReconcilerTest {
         rig.time.advance(Duration.ofMinutes(1));
         rig.peer("d");
         merge(known("a", 1, ALIVE), known("b", 1, ALIVE));
-        rig.intake.alive(alive("c", 2));
+        rig.router.alive(alive("c", 2));
         rig.advanceMillis(2000);
         assertThat(rig.table.count(ALIVE)).isEqualTo(4);
     }

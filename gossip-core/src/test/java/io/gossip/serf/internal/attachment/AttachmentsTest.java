@@ -240,7 +240,7 @@ class AttachmentsTest {
                 pass();
 
                 assertThat(caller.rejectedInputs()).isEqualTo(4);
-                assertThat(log.messagesOf("BadInput"))
+                assertThat(log.messagesOf("BadInputReporter"))
                         .satisfiesExactly(
                                 first -> assertThat(first).contains("10.0.0.2:7946: malformed metadata"),
                                 second -> assertThat(second).contains("10.0.0.3:7946: a malformed instance"));

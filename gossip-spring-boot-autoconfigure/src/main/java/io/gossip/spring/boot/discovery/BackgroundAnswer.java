@@ -125,20 +125,20 @@ final class BackgroundAnswer<T> {
     /**
      * Returns the answer.
      *
-     * @param patience how long to wait for the first answer, counted from the query
+     * @param timeout how long to wait for the first answer, counted from the query
      * @param mayWait whether this thread may block
      * @return null if the caller should wait for the answer, but this thread may not block
      */
     @SuppressWarnings("ReferenceEquality") // identity tells whether there has been an answer
     @Nullable
-    T get(Duration patience, boolean mayWait) {
+    T get(Duration timeout, boolean mayWait) {
         long now = nanoTime.getAsLong();
         if (now - last.nanos < REFRESHED_AFTER.toNanos()) {
             return last.value;
         }
         Question question = ask(now);
         Answer<T> known = last;
-        long left = question.nanos + (known == nothing ? patience : NEWER_WITHIN).toNanos() - now;
+        long left = question.nanos + (known == nothing ? timeout : NEWER_WITHIN).toNanos() - now;
         if (known.failed || now - known.nanos < OUTDATED_AFTER.toNanos() || left <= 0) {
             return known.value;
         }

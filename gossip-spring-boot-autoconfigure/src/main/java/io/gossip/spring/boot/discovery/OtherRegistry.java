@@ -120,7 +120,7 @@ final class OtherRegistry {
 
     /** The instances of a service; null if the caller should wait for them, but this thread may not block. */
     @Nullable
-    List<Listed> instances(String service, Duration patience, boolean mayWait) {
+    List<Listed> instances(String service, Duration timeout, boolean mayWait) {
         if (inMemory && client.getInstances(service).isEmpty()) {
             return List.of();
         }
@@ -134,16 +134,16 @@ final class OtherRegistry {
                     name -> new BackgroundAnswer<>(
                             () -> watched(() -> list(name)), List.of(), executor, this::hangingChanged, nanoTime));
         }
-        return get(answer, patience, mayWait);
+        return get(answer, timeout, mayWait);
     }
 
     /** The queries that hang may be for services that no caller asks for any more. */
-    private <T> @Nullable T get(BackgroundAnswer<T> answer, Duration patience, boolean mayWait) {
+    private <T> @Nullable T get(BackgroundAnswer<T> answer, Duration timeout, boolean mayWait) {
         if (answer.isHeldUp()) {
             services.giveUpIfOverdue();
             instances.values().forEach(BackgroundAnswer::giveUpIfOverdue);
         }
-        return answer.get(patience, mayWait);
+        return answer.get(timeout, mayWait);
     }
 
     private <T> List<T> uncached(Supplier<List<T>> question) {
@@ -178,11 +178,11 @@ final class OtherRegistry {
                 .toList();
     }
 
-    List<String> services(Duration patience) {
+    List<String> services(Duration timeout) {
         if (!cached) {
             return uncached(client::getServices);
         }
-        List<String> names = inMemory ? client.getServices() : get(services, patience, true);
+        List<String> names = inMemory ? client.getServices() : get(services, timeout, true);
         return names != null ? names : List.of();
     }
 

@@ -150,16 +150,16 @@ public final class Registries {
             return replacing;
         }
         List<ServiceInstance> own = members.instances(service);
-        Duration patience = own.isEmpty() ? WITHOUT_INSTANCES : WITH_INSTANCES;
-        List<ServiceInstance> found = first(before, service, patience, mayWait);
+        Duration timeout = own.isEmpty() ? WITHOUT_INSTANCES : WITH_INSTANCES;
+        List<ServiceInstance> found = first(before, service, timeout, mayWait);
         if (found != null && found.isEmpty()) {
-            found = unite(own, service, patience, mayWait);
+            found = unite(own, service, timeout, mayWait);
         }
         if (found != null && found.isEmpty()) {
             found = afterJoin(service, mayWait);
         }
         if (found != null && found.isEmpty()) {
-            found = first(after, service, patience, mayWait);
+            found = first(after, service, timeout, mayWait);
         }
         if (found != null && found.isEmpty()) {
             unions.remove(service);
@@ -189,9 +189,9 @@ public final class Registries {
     }
 
     private static @Nullable List<ServiceInstance> first(
-            List<OtherRegistry> registries, String service, Duration patience, boolean mayWait) {
+            List<OtherRegistry> registries, String service, Duration timeout, boolean mayWait) {
         for (OtherRegistry registry : registries) {
-            List<Listed> listed = registry.instances(service, patience, mayWait);
+            List<Listed> listed = registry.instances(service, timeout, mayWait);
             if (listed == null) {
                 return null;
             }
@@ -203,10 +203,10 @@ public final class Registries {
     }
 
     private @Nullable List<ServiceInstance> unite(
-            List<ServiceInstance> own, String service, Duration patience, boolean mayWait) {
+            List<ServiceInstance> own, String service, Duration timeout, boolean mayWait) {
         List<List<Listed>> others = new ArrayList<>(beside.size());
         for (OtherRegistry registry : beside) {
-            List<Listed> listed = registry.instances(service, patience, mayWait);
+            List<Listed> listed = registry.instances(service, timeout, mayWait);
             if (listed == null) {
                 return null;
             }
@@ -271,13 +271,13 @@ public final class Registries {
     public List<String> services() {
         members.awaitJoin();
         List<String> own = members.services();
-        Duration patience = own.isEmpty() ? WITHOUT_INSTANCES : WITH_INSTANCES;
+        Duration timeout = own.isEmpty() ? WITHOUT_INSTANCES : WITH_INSTANCES;
         Set<String> known = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
         known.addAll(own);
         List<String> all = new ArrayList<>(own);
         for (List<OtherRegistry> others : List.of(before, beside, after)) {
             for (OtherRegistry other : others) {
-                other.services(patience).stream().filter(known::add).forEach(all::add);
+                other.services(timeout).stream().filter(known::add).forEach(all::add);
             }
         }
         return List.copyOf(all);

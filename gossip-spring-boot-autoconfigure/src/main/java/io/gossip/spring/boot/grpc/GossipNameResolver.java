@@ -8,7 +8,7 @@ import io.gossip.spring.boot.internal.SelfReport;
 import io.gossip.spring.boot.loadbalancer.internal.BalancedService;
 import io.gossip.spring.boot.loadbalancer.internal.Failover;
 import io.gossip.spring.boot.loadbalancer.internal.Failover.Verdict;
-import io.gossip.spring.boot.loadbalancer.internal.Keys;
+import io.gossip.spring.boot.loadbalancer.internal.KeyRouting;
 import io.grpc.Attributes;
 import io.grpc.EquivalentAddressGroup;
 import io.grpc.NameResolver;
@@ -111,7 +111,7 @@ final class GossipNameResolver extends NameResolver {
     /** The instances behind the addresses that gRPC has. */
     private List<ServiceInstance> given = List.of();
 
-    /** See {@link Listing#fallback}. */
+    /** See {@link ResolvedInstances#fallback}. */
     private @Nullable Map<ServiceInstance, EquivalentAddressGroup> fallback;
 
     private boolean hasOurPolicy;
@@ -227,14 +227,14 @@ final class GossipNameResolver extends NameResolver {
                 given.stream().map(side::get).distinct().toList();
         // Instances are equal whatever they report, so that is compared too.
         List<?> reports = Stream.concat(own.keySet().stream(), far.keySet().stream())
-                .map(Keys::candidateOf)
+                .map(KeyRouting::candidateOf)
                 .toList();
         Object answer = hasOurPolicy ? Arrays.asList(own, fallback, reports) : addresses;
         if (!answer.equals(reported)) {
             reported = answer;
-            Listing listing = new Listing(service, own, fallback, () -> hasOurPolicy = true);
+            ResolvedInstances listing = new ResolvedInstances(service, own, fallback, () -> hasOurPolicy = true);
             Attributes attributes =
-                    Attributes.newBuilder().set(Listing.KEY, listing).build();
+                    Attributes.newBuilder().set(ResolvedInstances.KEY, listing).build();
             report(listener, StatusOr.fromValue(addresses), attributes);
         }
         if (!hasOurPolicy) {

@@ -5,7 +5,7 @@ import io.gossip.spring.boot.grpc.Connection.SubchannelState;
 import io.gossip.spring.boot.internal.Outcome;
 import io.gossip.spring.boot.loadbalancer.internal.BalancedService;
 import io.gossip.spring.boot.loadbalancer.internal.InstanceAddress;
-import io.gossip.spring.boot.loadbalancer.internal.Keys;
+import io.gossip.spring.boot.loadbalancer.internal.KeyRouting;
 import io.gossip.spring.boot.loadbalancer.internal.Ranking;
 import io.gossip.spring.boot.loadbalancer.internal.choice.Chooser;
 import io.gossip.spring.boot.loadbalancer.internal.choice.Chooser.Call;
@@ -172,7 +172,7 @@ final class InstancePicker extends SubchannelPicker {
     /** Of several values the first counts, as in HTTP. */
     private @Nullable String keyOf(Metadata call) {
         Iterable<String> values = target.keyHeader == null ? null : call.getAll(target.keyHeader);
-        return values == null ? null : Keys.in(values.iterator().next());
+        return values == null ? null : KeyRouting.in(values.iterator().next());
     }
 
     /** An application may pass on the metadata of its own caller, so the value can be any text. */

@@ -103,7 +103,7 @@ final class RoutingPolicy extends LoadBalancer {
 
     @Override
     public Status acceptResolvedAddresses(ResolvedAddresses next) {
-        Listing listing = next.getAttributes().get(Listing.KEY);
+        ResolvedInstances listing = next.getAttributes().get(ResolvedInstances.KEY);
         if (listing == null) {
             Status none = Status.UNAVAILABLE.withDescription("No instance is known. The load balancing policy " + NAME
                     + " needs a target such as gossip:///billing");
@@ -151,7 +151,7 @@ final class RoutingPolicy extends LoadBalancer {
         }
         updating = true;
         Set<EquivalentAddressGroup> unused = new HashSet<>(connections.keySet());
-        publish(Objects.requireNonNull(current.getAttributes().get(Listing.KEY)), address -> {
+        publish(Objects.requireNonNull(current.getAttributes().get(ResolvedInstances.KEY)), address -> {
             unused.remove(address);
             return connections
                     .computeIfAbsent(address, first -> open(address, current))
@@ -171,7 +171,7 @@ final class RoutingPolicy extends LoadBalancer {
         return new Connection(channel, connect, one, this::connectionChanged);
     }
 
-    private void publish(Listing listing, Function<EquivalentAddressGroup, SubchannelState> connectionTo) {
+    private void publish(ResolvedInstances listing, Function<EquivalentAddressGroup, SubchannelState> connectionTo) {
         BalancedService service = listing.service();
         Failover failover = service.failover();
         Consumer<Metadata> stays = failover == null ? call -> {} : call -> failover.called(false);

@@ -46,7 +46,7 @@ public final class GossipAutoServiceRegistration implements AutoServiceRegistrat
     /** The registrations of further children, whether they are registered yet or not. */
     private final Map<ApplicationContext, GossipRegistration> further = new ConcurrentHashMap<>();
 
-    private final Map<ApplicationContext, Reporting> reporting = new ConcurrentHashMap<>();
+    private final Map<ApplicationContext, ReporterScheduler> schedulers = new ConcurrentHashMap<>();
 
     /** Whether {@link #registration} has the name of an application that was registered. */
     private volatile boolean taken;
@@ -139,7 +139,7 @@ public final class GossipAutoServiceRegistration implements AutoServiceRegistrat
     }
 
     private void stopReporting(ApplicationContext application) {
-        Reporting ending = reporting.remove(application);
+        ReporterScheduler ending = schedulers.remove(application);
         if (ending != null) {
             ending.stop();
         }
@@ -157,7 +157,7 @@ public final class GossipAutoServiceRegistration implements AutoServiceRegistrat
         }
         if (isComplete(application, own, others)) {
             stopReporting(application);
-            reporting.put(application, new Reporting(application, settings(application), own, registry));
+            schedulers.put(application, new ReporterScheduler(application, settings(application), own, registry));
             served.put(application, own);
             taken = true;
             context.publishEvent(new InstancePreRegisteredEvent(this, own));
@@ -235,7 +235,7 @@ public final class GossipAutoServiceRegistration implements AutoServiceRegistrat
 
     @Override
     public void stop() {
-        reporting.keySet().forEach(this::stopReporting);
+        schedulers.keySet().forEach(this::stopReporting);
         // If the node leaves, its services are withdrawn with it; see GossipNodeLifecycle.
         if (!nodeLifecycle.isClosing()) {
             registry.deregister(registration);

@@ -92,10 +92,13 @@ public final class FakeChannel extends LoadBalancer.Helper {
 
     /** @param fallback null while it is not known */
     public void list(List<ServiceInstance> own, List<ServiceInstance> fallback) {
-        Listing listing = new Listing(service, addresses(own), fallback == null ? null : addresses(fallback), () -> {});
+        ResolvedInstances listing =
+                new ResolvedInstances(service, addresses(own), fallback == null ? null : addresses(fallback), () -> {});
         policy.acceptResolvedAddresses(ResolvedAddresses.newBuilder()
                 .setAddresses(List.of())
-                .setAttributes(Attributes.newBuilder().set(Listing.KEY, listing).build())
+                .setAttributes(Attributes.newBuilder()
+                        .set(ResolvedInstances.KEY, listing)
+                        .build())
                 .build());
     }
 

@@ -41,7 +41,7 @@ class GossipNameResolverTest {
     private final GossipNameResolverProvider provider =
             new GossipNameResolverProvider(Services::new, this::service, probed::add);
     private boolean hasOurPolicy;
-    private Listing listing;
+    private ResolvedInstances listing;
     private int answersBeforeLastLookup;
 
     @Test
@@ -428,7 +428,7 @@ class GossipNameResolverTest {
         @Override
         public void onResult(NameResolver.ResolutionResult result) {
             answers.add(result.getAddressesOrError());
-            listing = result.getAttributes().get(Listing.KEY);
+            listing = result.getAttributes().get(ResolvedInstances.KEY);
             if (hasOurPolicy) {
                 listing.taken().run();
             }

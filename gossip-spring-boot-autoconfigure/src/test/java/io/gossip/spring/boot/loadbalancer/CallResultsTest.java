@@ -12,7 +12,7 @@ import io.gossip.spring.boot.loadbalancer.internal.BalancedServices;
 import io.gossip.spring.boot.loadbalancer.internal.Connectivity;
 import io.gossip.spring.boot.loadbalancer.internal.FakeHosts;
 import io.gossip.spring.boot.loadbalancer.internal.InstanceAddress;
-import io.gossip.spring.boot.loadbalancer.internal.sickness.Reason;
+import io.gossip.spring.boot.loadbalancer.internal.sickness.MoveReason;
 import io.netty.channel.ConnectTimeoutException;
 import java.io.EOFException;
 import java.io.IOException;
@@ -100,9 +100,9 @@ class CallResultsTest {
             call(member, new ConnectException());
         }
 
-        service.detector().moved(Reason.UNHEALTHY, unhealthy, well, 1);
+        service.detector().moved(MoveReason.UNHEALTHY, unhealthy, well, 1);
 
-        assertThat(service.detector().objection(unhealthy, true)).isEqualTo(Reason.UNHEALTHY);
+        assertThat(service.detector().objection(unhealthy, true)).isEqualTo(MoveReason.UNHEALTHY);
     }
 
     @Test

@@ -225,7 +225,7 @@ class ReporterTest {
         reports.add(report);
     }
 
-    /** Repeats the update as {@link Reporting} does. */
+    /** Repeats the update as {@link ReporterScheduler} does. */
     private void update() {
         boolean again;
         try {

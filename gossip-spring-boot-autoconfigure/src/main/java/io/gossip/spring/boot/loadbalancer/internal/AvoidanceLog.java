@@ -2,7 +2,7 @@ package io.gossip.spring.boot.loadbalancer.internal;
 
 import io.gossip.runtime.Printable;
 import io.gossip.spring.boot.internal.AvoidedInstances.Avoided;
-import io.gossip.spring.boot.loadbalancer.internal.sickness.Reason;
+import io.gossip.spring.boot.loadbalancer.internal.sickness.MoveReason;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
@@ -19,17 +19,17 @@ import org.slf4j.event.Level;
  * @param avoided the instances
  * @param paused the reasons for which instances are not avoided, because that has not paid
  */
-public record AvoidanceLog(String service, Map<InstanceAddress, Avoided> avoided, Set<Reason> paused) {
+public record AvoidanceLog(String service, Map<InstanceAddress, Avoided> avoided, Set<MoveReason> paused) {
 
     private static final Logger log = LoggerFactory.getLogger("io.gossip.spring.boot.loadbalancer");
 
-    private static final Set<String> ENDED = Set.of(Reason.REFUSING.label(), Reason.SUSPECTED.label());
+    private static final Set<String> ENDED = Set.of(MoveReason.REFUSING.label(), MoveReason.SUSPECTED.label());
 
     public static void writeSpreading(String service) {
-        log.info("Calling {} in all zones for a while: {}", Printable.of(service), Reason.ZONE.explanation());
+        log.info("Calling {} in all zones for a while: {}", Printable.of(service), MoveReason.ZONE.explanation());
     }
 
-    AvoidanceLog with(Map<InstanceAddress, Reason> reasons, Set<Reason> paused) {
+    AvoidanceLog with(Map<InstanceAddress, MoveReason> reasons, Set<MoveReason> paused) {
         Map<InstanceAddress, Avoided> next = new HashMap<>();
         reasons.forEach((address, reason) -> {
             Avoided before = avoided.get(address);

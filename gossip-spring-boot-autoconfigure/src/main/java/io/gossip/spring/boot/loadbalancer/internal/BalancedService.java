@@ -11,9 +11,9 @@ import io.gossip.spring.boot.internal.SelfReport;
 import io.gossip.spring.boot.internal.ServiceSettings;
 import io.gossip.spring.boot.internal.calls.CallCounter;
 import io.gossip.spring.boot.internal.calls.CalledServices;
+import io.gossip.spring.boot.loadbalancer.internal.sickness.AvoidanceDecision;
+import io.gossip.spring.boot.loadbalancer.internal.sickness.MoveReason;
 import io.gossip.spring.boot.loadbalancer.internal.sickness.OutlierDetector;
-import io.gossip.spring.boot.loadbalancer.internal.sickness.Reason;
-import io.gossip.spring.boot.loadbalancer.internal.sickness.Ruling;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -37,9 +37,12 @@ import org.springframework.cloud.client.loadbalancer.RequestData;
  */
 public final class BalancedService {
 
-    /** The log for one list of members, one ruling and one version of the refusals. */
+    /** The log for one list of members, one decision and one version of the refusals. */
     private record Knowledge(
-            List<ServiceInstance> members, Ruling<InstanceAddress> ruling, long refusals, AvoidanceLog log) {}
+            List<ServiceInstance> members,
+            AvoidanceDecision<InstanceAddress> decision,
+            long refusals,
+            AvoidanceLog log) {}
 
     private final ServiceName name;
     private final GossipProperties.Loadbalancer settings;
@@ -83,8 +86,8 @@ public final class BalancedService {
         this.keyHeader = ServiceSettings.find(name.called(), settings.keyHeaders());
         this.alive = new Ranking(this::isRefusing, this::mayBeDead, any -> false);
         this.ranking = new Ranking(this::isRefusing, this::mayBeDead, any -> isDrained(any) || isSick(any));
-        this.state = new AtomicReference<>(
-                new Knowledge(List.of(), detector.ruling(), 0, new AvoidanceLog(name.toString(), Map.of(), Set.of())));
+        this.state = new AtomicReference<>(new Knowledge(
+                List.of(), detector.decision(), 0, new AvoidanceLog(name.toString(), Map.of(), Set.of())));
     }
 
     public ServiceName name() {
@@ -143,7 +146,7 @@ public final class BalancedService {
         RequestData call = Attempts.dataOf(request);
         return call == null || call.getHeaders() == null
                 ? null
-                : Keys.in(call.getHeaders().getFirst(keyHeader));
+                : KeyRouting.in(call.getHeaders().getFirst(keyHeader));
     }
 
     /** Whether the load balancer needs the instances of all zones for a call. One of the application never does. */
@@ -176,7 +179,7 @@ public final class BalancedService {
     }
 
     /** Brings the knowledge up to date, logs what has changed, and returns the same object until something does. */
-    @SuppressWarnings("ReferenceEquality") // lists and rulings stay the same objects until they change
+    @SuppressWarnings("ReferenceEquality") // lists and decisions stay the same objects until they change
     public Object refresh() {
         Knowledge known = state();
         List<ServiceInstance> listed = members.get();
@@ -187,13 +190,13 @@ public final class BalancedService {
             detector.list(() -> members.get().stream()
                     .collect(Collectors.toMap(InstanceAddress::of, SelfReport::of, (first, other) -> first)));
         }
-        Ruling<InstanceAddress> ruling = detector.ruling();
+        AvoidanceDecision<InstanceAddress> decision = detector.decision();
         long refusals = connectivity == null ? 0 : connectivity.version();
-        if (known.members == listed && known.ruling == ruling && known.refusals == refusals) {
+        if (known.members == listed && known.decision == decision && known.refusals == refusals) {
             return known;
         }
-        AvoidanceLog log = known.log.with(reasons(listed, ruling), ruling.paused());
-        Knowledge next = new Knowledge(listed, ruling, refusals, log);
+        AvoidanceLog log = known.log.with(reasons(listed, decision), decision.paused());
+        Knowledge next = new Knowledge(listed, decision, refusals, log);
         if (state.compareAndSet(known, next)) {
             log.writeChangesSince(
                     known.log,
@@ -249,7 +252,7 @@ public final class BalancedService {
 
     /** Whether an instance is avoided for its results or its health check. */
     public boolean isSick(ServiceInstance instance) {
-        return detector.ruling().avoided().containsKey(InstanceAddress.of(instance));
+        return detector.decision().avoided().containsKey(InstanceAddress.of(instance));
     }
 
     /**
@@ -309,8 +312,9 @@ public final class BalancedService {
         return connectivity != null && connectivity.isRefusing(instance);
     }
 
-    private Map<InstanceAddress, Reason> reasons(List<ServiceInstance> listed, Ruling<InstanceAddress> ruling) {
-        Map<InstanceAddress, Reason> reasons = new HashMap<>(ruling.avoided());
+    private Map<InstanceAddress, MoveReason> reasons(
+            List<ServiceInstance> listed, AvoidanceDecision<InstanceAddress> decision) {
+        Map<InstanceAddress, MoveReason> reasons = new HashMap<>(decision.avoided());
         List<ServiceInstance> best = alive.best(listed);
         boolean failsOver = best.stream().allMatch(alive::avoids) && failover != null;
         Set<InstanceAddress> used =
@@ -318,9 +322,9 @@ public final class BalancedService {
         for (ServiceInstance instance : listed) {
             InstanceAddress address = InstanceAddress.of(instance);
             if (!used.contains(address)) {
-                reasons.put(address, isRefusing(instance) ? Reason.REFUSING : Reason.SUSPECTED);
+                reasons.put(address, isRefusing(instance) ? MoveReason.REFUSING : MoveReason.SUSPECTED);
             } else if (reasons.containsKey(address) && SelfReport.isUnhealthy(instance)) {
-                reasons.put(address, Reason.UNHEALTHY);
+                reasons.put(address, MoveReason.UNHEALTHY);
             }
         }
         return reasons;

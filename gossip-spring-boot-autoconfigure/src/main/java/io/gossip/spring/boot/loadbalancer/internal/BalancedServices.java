@@ -26,7 +26,7 @@ public final class BalancedServices implements AvoidedInstances, CalledServices,
 
     private final GossipProperties.Loadbalancer settings;
     private final Function<String, List<ServiceInstance>> members;
-    private final Supplier<Map<String, Integer>> fellows;
+    private final Supplier<Map<String, Integer>> callersByZone;
     private final LongSupplier nanoTime;
     private final DoubleSupplier random;
     private final Map<ServiceName, BalancedService> services = new ConcurrentHashMap<>();
@@ -34,18 +34,18 @@ public final class BalancedServices implements AvoidedInstances, CalledServices,
 
     /**
      * @param members returns the instances of a service that members of the cluster offer
-     * @param fellows returns {@link Callers#instances}
+     * @param callersByZone returns {@link Callers#instances}
      * @param random returns numbers from 0 to 1
      */
     public BalancedServices(
             GossipProperties.Loadbalancer settings,
             Function<String, List<ServiceInstance>> members,
-            Supplier<Map<String, Integer>> fellows,
+            Supplier<Map<String, Integer>> callersByZone,
             LongSupplier nanoTime,
             DoubleSupplier random) {
         this.settings = settings;
         this.members = members;
-        this.fellows = fellows;
+        this.callersByZone = callersByZone;
         this.nanoTime = nanoTime;
         this.random = random;
     }
@@ -81,7 +81,7 @@ public final class BalancedServices implements AvoidedInstances, CalledServices,
                 connectivity,
                 () -> members.apply(listedAs),
                 new OutlierDetector<>(nanoTime, random),
-                new Zones(name.toString(), settings, ownZone, fellows, nanoTime),
+                new Zones(name.toString(), settings, ownZone, callersByZone, nanoTime),
                 failover);
         // It may never have an instance of its own. But a request can spell the name in many ways, so the first one
         // counts.

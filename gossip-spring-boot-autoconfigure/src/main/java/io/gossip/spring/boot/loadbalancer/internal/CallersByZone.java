@@ -34,8 +34,8 @@ final class CallersByZone implements Supplier<Map<String, Integer>> {
             Map<String, Integer> byZone = catalog.instancesOf(self.get()).stream()
                     .limit(1)
                     .flatMap(own -> now.instances(own.service()).stream())
-                    .filter(fellow -> !fellow.suspected())
-                    .map(fellow -> fellow.metadata().getOrDefault("zone", ""))
+                    .filter(caller -> !caller.suspected())
+                    .map(caller -> caller.metadata().getOrDefault("zone", ""))
                     .filter(zone -> !zone.isEmpty())
                     .collect(Collectors.toUnmodifiableMap(zone -> zone, zone -> 1, Integer::sum));
             known = new Counted(now, byZone.equals(known.byZone) ? known.byZone : byZone);

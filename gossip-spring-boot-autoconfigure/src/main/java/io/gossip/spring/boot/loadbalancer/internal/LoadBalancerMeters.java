@@ -1,6 +1,6 @@
 package io.gossip.spring.boot.loadbalancer.internal;
 
-import io.gossip.spring.boot.loadbalancer.internal.sickness.Reason;
+import io.gossip.spring.boot.loadbalancer.internal.sickness.MoveReason;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -30,7 +30,7 @@ final class LoadBalancerMeters implements MeterBinder {
 
     private static void register(BalancedService service, MeterRegistry registry) {
         String target = service.name().toString();
-        for (Reason reason : EnumSet.complementOf(EnumSet.of(Reason.ZONE))) {
+        for (MoveReason reason : EnumSet.complementOf(EnumSet.of(MoveReason.ZONE))) {
             Gauge.builder("gossip.loadbalancer.avoided", service, called -> avoided(called, reason))
                     .description("Instances that the calls of this application avoid")
                     .tags("target", target, "reason", reason.label())
@@ -54,7 +54,7 @@ final class LoadBalancerMeters implements MeterBinder {
         }
     }
 
-    private static double avoided(BalancedService service, Reason reason) {
+    private static double avoided(BalancedService service, MoveReason reason) {
         return (double) service.avoided().stream()
                 .filter(avoided -> avoided.reason().equals(reason.label()))
                 .count();

@@ -23,12 +23,12 @@ public final class RoutingConfiguration {
             GossipNode node,
             EmergencyFile emergency,
             ObjectProvider<CatalogView> members) {
-        CallersByZone fellows = new CallersByZone(node.catalog(), node.serf()::self);
+        CallersByZone callersByZone = new CallersByZone(node.catalog(), node.serf()::self);
         return new BalancedServices(
                 properties.loadbalancer(),
                 members.getIfAvailable(() -> new CatalogView(node.catalog()))::instances,
                 // The catalog is not to be trusted in an emergency.
-                () -> emergency.lists().isEmpty() ? fellows.get() : Map.of(),
+                () -> emergency.lists().isEmpty() ? callersByZone.get() : Map.of(),
                 System::nanoTime,
                 () -> ThreadLocalRandom.current().nextDouble());
     }

@@ -41,7 +41,7 @@ public final class Zones {
     private final String service;
     private final GossipProperties.Loadbalancer settings;
     private final Supplier<@Nullable String> ownZone;
-    private final Supplier<Map<String, Integer>> fellows;
+    private final Supplier<Map<String, Integer>> callersByZone;
     private final LongSupplier nanoTime;
     private final ListCache<Load> loads = new ListCache<>(this::strictLoad);
     private final LongAdder crossing = new LongAdder();
@@ -51,18 +51,18 @@ public final class Zones {
 
     /**
      * @param ownZone returns the zone of this application, which Eureka's client may set after the first calls
-     * @param fellows returns {@link Callers#instances}
+     * @param callersByZone returns {@link Callers#instances}
      */
     public Zones(
             String service,
             GossipProperties.Loadbalancer settings,
             Supplier<@Nullable String> ownZone,
-            Supplier<Map<String, Integer>> fellows,
+            Supplier<Map<String, Integer>> callersByZone,
             LongSupplier nanoTime) {
         this.service = service;
         this.settings = settings;
         this.ownZone = ownZone;
-        this.fellows = fellows;
+        this.callersByZone = callersByZone;
         this.nanoTime = nanoTime;
     }
 
@@ -74,7 +74,7 @@ public final class Zones {
     /** The same object until the callers change. */
     public Callers callers() {
         String zone = Objects.requireNonNullElse(ownZone.get(), "");
-        Map<String, Integer> instances = fellows.get();
+        Map<String, Integer> instances = callersByZone.get();
         Callers known = callers;
         if (!known.ownZone().equals(zone) || !known.instances().equals(instances)) {
             known = new Callers(zone, instances);

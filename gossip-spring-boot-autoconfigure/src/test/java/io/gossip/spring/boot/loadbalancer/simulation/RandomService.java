@@ -34,9 +34,9 @@ final class RandomService {
     }
 
     /** Enough for two points to be more than a few calls of each caller. */
-    private static final int FEWEST_CALLS = 6_000;
+    private static final int MIN_CALLS = 6_000;
 
-    private static final double FEWEST_SECONDS = 120;
+    private static final double MIN_SECONDS = 120;
 
     final Traffic traffic;
     final double seconds;
@@ -63,7 +63,7 @@ final class RandomService {
         latency = oneOf(0.005, 0.05, 0.25);
         zones = Math.min(size, oneOf(1, 1, 2, 3));
         int callers = random.nextBoolean() ? 1 : 1 + random.nextInt(20);
-        seconds = Math.max(FEWEST_SECONDS, FEWEST_CALLS / rate);
+        seconds = Math.max(MIN_SECONDS, MIN_CALLS / rate);
         traffic = new Traffic(random.nextLong(), size);
         traffic.balancers = balancers;
         traffic.grpc = grpc;

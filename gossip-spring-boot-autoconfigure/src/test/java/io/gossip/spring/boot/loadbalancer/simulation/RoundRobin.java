@@ -2,7 +2,7 @@ package io.gossip.spring.boot.loadbalancer.simulation;
 
 import io.gossip.discovery.internal.Rendezvous;
 import io.gossip.spring.boot.internal.SelfReport;
-import io.gossip.spring.boot.loadbalancer.internal.Keys;
+import io.gossip.spring.boot.loadbalancer.internal.KeyRouting;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.function.ToDoubleFunction;
@@ -53,7 +53,7 @@ final class RoundRobin implements Caller {
         if (listed != traffic.members()) {
             listed = traffic.members();
             members = usable();
-            owners = Keys.owners(members, listed);
+            owners = KeyRouting.owners(members, listed);
             near = members.stream()
                     .filter(any -> any.getMetadata().get("zone").equals(zone))
                     .toList();

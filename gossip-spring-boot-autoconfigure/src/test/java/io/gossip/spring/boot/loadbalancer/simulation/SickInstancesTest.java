@@ -255,7 +255,7 @@ class SickInstancesTest {
                 assertThat(((HttpCaller) traffic.callers.get(0))
                                 .service
                                 .detector()
-                                .ruling()
+                                .decision()
                                 .paused())
                         .isEmpty();
             }

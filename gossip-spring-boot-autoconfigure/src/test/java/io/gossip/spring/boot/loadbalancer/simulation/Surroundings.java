@@ -15,18 +15,18 @@ import org.springframework.cloud.client.ServiceInstance;
  *
  * @param zone null if it has none
  * @param members finds the instances of a service
- * @param fellows counts the application's own instances in each zone
+ * @param callersByZone counts the application's own instances in each zone
  */
 public record Surroundings(
         Loadbalancer settings,
         String zone,
         Function<String, List<ServiceInstance>> members,
-        Supplier<Map<String, Integer>> fellows,
+        Supplier<Map<String, Integer>> callersByZone,
         LongSupplier nanoTime) {
 
     public static final String KEY_HEADER = "key";
 
     public BalancedServices services(SplittableRandom random) {
-        return new BalancedServices(settings, members, fellows, nanoTime, random::nextDouble);
+        return new BalancedServices(settings, members, callersByZone, nanoTime, random::nextDouble);
     }
 }

@@ -7,12 +7,12 @@ import io.gossip.spring.boot.internal.SelfReport;
 import io.gossip.spring.boot.loadbalancer.internal.BalancedService;
 import io.gossip.spring.boot.loadbalancer.internal.Hints;
 import io.gossip.spring.boot.loadbalancer.internal.InstanceAddress;
-import io.gossip.spring.boot.loadbalancer.internal.Keys;
+import io.gossip.spring.boot.loadbalancer.internal.KeyRouting;
 import io.gossip.spring.boot.loadbalancer.internal.ListCache;
 import io.gossip.spring.boot.loadbalancer.internal.Ranking;
 import io.gossip.spring.boot.loadbalancer.internal.ZoneShares;
+import io.gossip.spring.boot.loadbalancer.internal.sickness.MoveReason;
 import io.gossip.spring.boot.loadbalancer.internal.sickness.OutlierDetector;
-import io.gossip.spring.boot.loadbalancer.internal.sickness.Reason;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.ThreadLocalRandom;
@@ -30,12 +30,12 @@ import org.springframework.util.function.SingletonSupplier;
  * waits, and takes no lock.
  *
  * <ol>
- *   <li>A call with a key goes to the {@linkplain Keys owner} of the key. It takes no turn and is not moved, because each caller has
+ *   <li>A call with a key goes to the {@linkplain KeyRouting owner} of the key. It takes no turn and is not moved, because each caller has
  *       its own opinion of which instances are sick.
- *   <li>Other calls take {@link Turns}. If the load of zones is bounded, the zones take {@linkplain ZoneTurns turns} first. An
+ *   <li>Other calls take {@linkplain WeightedRoundRobin turns}. If the load of zones is bounded, the zones take {@linkplain ZoneRoundRobin turns} first. An
  *       instance passes if the call's {@link Ranking} overrules it. Another one stands in for it if that one has
  *       {@linkplain OutlierDetector#isLessBusy fewer open calls}, so calls that do not overlap take strict turns.
- *   <li>If the detector objects to the instance whose turn it is, the call is {@linkplain Moves moved}.
+ *   <li>If the detector objects to the instance whose turn it is, the call is {@linkplain CallMover moved}.
  * </ol>
  *
  * <p>A sticky session moves away from an unhealthy instance, but stays with a failing or slow one.
@@ -58,15 +58,15 @@ public final class Chooser {
      * @param leaves null if the instance gets the call; otherwise why the call should {@linkplain #leave leave} the
      *     offered instances
      */
-    public record Choice(ServiceInstance instance, @Nullable Reason leaves) {}
+    public record Choice(ServiceInstance instance, @Nullable MoveReason leaves) {}
 
     /** Spring Cloud's round robin begins at a random turn below this one, so that callers do not all begin with the same instance. */
     private static final int FIRST_TURNS = 1000;
 
     private final BalancedService service;
-    private final Turns turns;
-    private final Moves moves;
-    private final Supplier<ZoneTurns> zoneTurns;
+    private final WeightedRoundRobin turns;
+    private final CallMover mover;
+    private final Supplier<ZoneRoundRobin> zoneRoundRobin;
     private final ListCache<Rendezvous<ServiceInstance>> owners;
 
     /**
@@ -76,16 +76,18 @@ public final class Chooser {
      */
     public Chooser(BalancedService service, IntSupplier counter, boolean repeats) {
         boolean weights = service.settings().useWeights() && !repeats;
-        Function<IntSupplier, Turns> newTurns = any -> new Turns(any, service.detector(), weights, !repeats);
+        Function<IntSupplier, WeightedRoundRobin> newTurns =
+                any -> new WeightedRoundRobin(any, service.detector(), weights, !repeats);
         this.service = service;
         this.turns = newTurns.apply(counter);
-        this.moves =
-                new Moves(service, new Turns(new AtomicInteger()::getAndIncrement, service.detector(), weights, false));
-        this.zoneTurns = SingletonSupplier.of(() -> new ZoneTurns(
+        this.mover = new CallMover(
+                service,
+                new WeightedRoundRobin(new AtomicInteger()::getAndIncrement, service.detector(), weights, false));
+        this.zoneRoundRobin = SingletonSupplier.of(() -> new ZoneRoundRobin(
                 service.zones(),
                 () -> newTurns.apply(new AtomicInteger(counter.getAsInt())::getAndIncrement),
                 counter.getAsInt()));
-        this.owners = new ListCache<>(offered -> Keys.owners(offered, service.listed()));
+        this.owners = new ListCache<>(offered -> KeyRouting.owners(offered, service.listed()));
     }
 
     /** A new counter of turns. */
@@ -106,9 +108,10 @@ public final class Chooser {
             return owner == null ? null : new Choice(owner, null);
         }
         Predicate<ServiceInstance> usable = usableAmong(offered, call);
-        ZoneShares shares = service.zones().isBounded() ? zoneTurns.get().sharesAmong(offered) : null;
-        ServiceInstance turn =
-                shares == null ? turns.next(offered, usable) : zoneTurns.get().next(shares, usable);
+        ZoneShares shares = service.zones().isBounded() ? zoneRoundRobin.get().sharesAmong(offered) : null;
+        ServiceInstance turn = shares == null
+                ? turns.next(offered, usable)
+                : zoneRoundRobin.get().next(shares, usable);
         if (turn == null) {
             return null;
         }
@@ -117,11 +120,11 @@ public final class Chooser {
             service.detector().offered(address, pool(turn, offered), shares != null && shares.isRemote(turn));
         }
         // The errors of a session's instance may be those of other users.
-        Reason reason = call.hasSession && !SelfReport.isUnhealthy(turn)
+        MoveReason reason = call.hasSession && !SelfReport.isUnhealthy(turn)
                 ? null
                 : service.detector().objection(address, call.idempotent);
         if (reason == null) {
-            moves.stays();
+            mover.stays();
             return new Choice(turn, null);
         }
         List<ServiceInstance> others = offered.stream().filter(usable).toList();
@@ -130,11 +133,11 @@ public final class Chooser {
             List<ServiceInstance> near =
                     others.stream().filter(not(shares::isRemote)).toList();
             List<ServiceInstance> far = others.stream().filter(shares::isRemote).toList();
-            return new Choice(moves.from(turn, reason, near, far), null);
+            return new Choice(mover.from(turn, reason, near, far), null);
         }
-        return moves.leave(others)
+        return mover.leave(others)
                 ? new Choice(turn, reason)
-                : new Choice(moves.from(turn, reason, others, List.of()), null);
+                : new Choice(mover.from(turn, reason, others, List.of()), null);
     }
 
     /**
@@ -146,7 +149,7 @@ public final class Chooser {
             Choice choice, List<ServiceInstance> offered, Call call, List<ServiceInstance> beyond) {
         List<ServiceInstance> usable =
                 offered.stream().filter(usableAmong(offered, call)).toList();
-        return moves.from(choice.instance, Objects.requireNonNull(choice.leaves), usable, beyond);
+        return mover.from(choice.instance, Objects.requireNonNull(choice.leaves), usable, beyond);
     }
 
     private Predicate<ServiceInstance> usableAmong(List<ServiceInstance> offered, Call call) {
@@ -156,8 +159,9 @@ public final class Chooser {
     /** Chooses among the instances that are left for a call, of which there is at least one, however bad they are. */
     public ServiceInstance oneOf(List<ServiceInstance> left, @Nullable String key) {
         return key == null
-                ? moves.next(left)
-                : Objects.requireNonNull(Keys.owners(left, service.listed()).owner(key));
+                ? mover.next(left)
+                : Objects.requireNonNull(
+                        KeyRouting.owners(left, service.listed()).owner(key));
     }
 
     /** Instances that a hint or a filter selects may get other kinds of calls than the rest. */

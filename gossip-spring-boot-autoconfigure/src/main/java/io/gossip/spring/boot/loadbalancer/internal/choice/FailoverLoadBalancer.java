@@ -82,8 +82,8 @@ final class FailoverLoadBalancer implements ReactorServiceInstanceLoadBalancer {
     private final Failover failover;
     private final Connectivity connectivity;
     private final LongSupplier nanoTime;
-    private final Retests ownRetests;
-    private final Retests otherRetests;
+    private final RecoveryCheck ownRecovery;
+    private final RecoveryCheck otherRecovery;
     private final AtomicBoolean prepared = new AtomicBoolean();
     private final AtomicBoolean warned = new AtomicBoolean();
     private volatile @Nullable Reach reach;
@@ -100,8 +100,8 @@ final class FailoverLoadBalancer implements ReactorServiceInstanceLoadBalancer {
         this.failover = failover;
         this.connectivity = connectivity;
         this.nanoTime = nanoTime;
-        this.ownRetests = new Retests(connectivity, nanoTime);
-        this.otherRetests = new Retests(connectivity, nanoTime);
+        this.ownRecovery = new RecoveryCheck(connectivity, nanoTime);
+        this.otherRecovery = new RecoveryCheck(connectivity, nanoTime);
         this.slowLookupAt = nanoTime.getAsLong() - SLOW_LOOKUP_HOLDS_FOR;
     }
 
@@ -251,8 +251,8 @@ final class FailoverLoadBalancer implements ReactorServiceInstanceLoadBalancer {
                         (atMost == Verdict.LEAVE ? lookup : promptly(lookup)).flatMap(far -> leaves(near, far));
                 Duration rescue = atMost == Verdict.LEAVE ? RESCUE_WAIT : Duration.ZERO;
                 return isBetter.flatMap(away -> (away
-                                ? ownRetests.anyIsBack(refusingHere, ifItCanWait(RETURN_WAIT))
-                                : otherRetests.anyIsBack(refusingThere, ifItCanWait(rescue)))
+                                ? ownRecovery.anyIsBack(refusingHere, ifItCanWait(RETURN_WAIT))
+                                : otherRecovery.anyIsBack(refusingThere, ifItCanWait(rescue)))
                         .flatMap(isBack -> isBack ? compare(offered, hidden) : Mono.just(away)));
             });
         }
@@ -283,8 +283,8 @@ final class FailoverLoadBalancer implements ReactorServiceInstanceLoadBalancer {
                     || (!refusing.isEmpty() && refusing.contains(InstanceAddress.of(instance)));
         }
 
-        private Duration ifItCanWait(Duration patience) {
-            return here.canWait() ? patience : Duration.ZERO;
+        private Duration ifItCanWait(Duration timeout) {
+            return here.canWait() ? timeout : Duration.ZERO;
         }
 
         /** The instance of the attempt before this one, if any. */

@@ -12,23 +12,23 @@ final class Baseline {
     private static final double OUTAGE = 0.5;
 
     /** Of the calls to all instances that are not sick. */
-    final UsualLatency latency = new UsualLatency();
+    final LatencyEstimate latency = new LatencyEstimate();
 
-    final Results delays = new Results();
+    final RecentResults delays = new RecentResults();
 
     /** The calls that are lost in ways that load can cause. */
-    final Results loss = new Results();
+    final RecentResults loss = new RecentResults();
 
-    private final Results currentLoss = new Results();
+    private final RecentResults currentLoss = new RecentResults();
 
     /** The loss that an instance would have without moved calls. Nothing is known of other zones. */
     double lossOf(CalledInstance instance) {
-        return Math.min(loss.usually(-1), instance.remote ? Evidence.NEGLIGIBLE : 1);
+        return Math.min(loss.usually(-1), instance.remote ? Cusum.NEGLIGIBLE : 1);
     }
 
-    /** See {@link UsualLatency#delayOf}. The distance to another zone is no delay. */
+    /** See {@link LatencyEstimate#delayOf}. The distance to another zone is no delay. */
     long delayOf(CalledInstance instance, long duration) {
-        UsualLatency known = instance.latency.isKnown() || instance.remote ? instance.latency : latency;
+        LatencyEstimate known = instance.latency.isKnown() || instance.remote ? instance.latency : latency;
         return known.isKnown() ? known.delayOf(duration) : 0;
     }
 

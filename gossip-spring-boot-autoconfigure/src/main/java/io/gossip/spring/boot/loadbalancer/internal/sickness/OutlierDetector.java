@@ -16,10 +16,10 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Decides from the results of one caller's calls which instances of a service it avoids: those that are worse than
- * their {@link Peers}, as far as the {@link Accounts} allow.
+ * their {@linkplain PeerComparison peers}, as far as the {@link LossBudgets} allow.
  *
  * <p>Any thread may call it, and none waits. Results are handled {@linkplain SerialExecutor one after another}, and those who
- * choose an instance read the last {@link Ruling}.
+ * choose an instance read the last {@link AvoidanceDecision}.
  *
  * @param <K> identifies an instance
  */
@@ -32,21 +32,21 @@ public final class OutlierDetector<K> {
     private final SerialExecutor serial = new SerialExecutor();
     private final OpenCalls open = new OpenCalls();
     private final Baseline baseline = new Baseline();
-    private final Peers<K> peers;
-    private final Accounts accounts;
+    private final PeerComparison<K> peers;
+    private final LossBudgets budgets;
     private final ZoneWatch zone;
     private volatile boolean judging;
     private volatile boolean troubled;
     private boolean outdated;
     private long lastTrouble;
-    private volatile Ruling<K> ruling = new Ruling<>(Map.of(), Set.of(), false, Set.of());
+    private volatile AvoidanceDecision<K> decision = new AvoidanceDecision<>(Map.of(), Set.of(), false, Set.of());
 
     /** @param random returns numbers from 0 to 1 */
     public OutlierDetector(LongSupplier nanoTime, DoubleSupplier random) {
         long now = nanoTime.getAsLong();
         this.nanoTime = nanoTime;
-        this.peers = new Peers<>(random, now);
-        this.accounts = new Accounts(baseline, random, now);
+        this.peers = new PeerComparison<>(random, now);
+        this.budgets = new LossBudgets(baseline, random, now);
         this.zone = new ZoneWatch(random, now);
         this.lastTrouble = now - CALM;
     }
@@ -61,14 +61,14 @@ public final class OutlierDetector<K> {
         change(now -> peers.list(reports.get(), now));
     }
 
-    /** Tells that calls cannot be spread as the ruling demands. */
+    /** Tells that calls cannot be spread as the decision demands. */
     public void foundNoOtherZone() {
-        change(now -> accounts.pause(Reason.ZONE, now));
+        change(now -> budgets.pause(MoveReason.ZONE, now));
     }
 
     /** The same object until something changes. */
-    public Ruling<K> ruling() {
-        return ruling;
+    public AvoidanceDecision<K> decision() {
+        return decision;
     }
 
     /** Changes whenever the order of turns should, so that no instance gets all calls of a kind that is bad anywhere. */
@@ -90,10 +90,10 @@ public final class OutlierDetector<K> {
     /**
      * Whether another instance should get a call in place of the one whose turn it is, because it has a lighter
      * {@link Workload}. Not while any instance is sick or moves are paused, nor for one that has just failed a call:
-     * taking over its calls can overload the others, so that is left to moves, which keep an {@link Account}.
+     * taking over its calls can overload the others, so that is left to moves, which keep a {@link LossBudget}.
      */
     public boolean isLessBusy(K other, K turn) {
-        CalledInstance busy = judging && !troubled && ruling.paused().isEmpty() ? peers.all.get(turn) : null;
+        CalledInstance busy = judging && !troubled && decision.paused().isEmpty() ? peers.all.get(turn) : null;
         CalledInstance idle = busy == null ? null : peers.all.get(other);
         return busy != null
                 && idle != null
@@ -102,14 +102,14 @@ public final class OutlierDetector<K> {
     }
 
     /** Why a call should not go to the instance whose turn it is; null if it should, perhaps as a trial. */
-    public @Nullable Reason objection(K turn, boolean idempotent) {
-        Ruling<K> known = ruling;
-        Reason reason = known.avoided().get(turn);
+    public @Nullable MoveReason objection(K turn, boolean idempotent) {
+        AvoidanceDecision<K> known = decision;
+        MoveReason reason = known.avoided().get(turn);
         if (reason == null) {
-            return known.spreads() ? Reason.ZONE : null;
+            return known.spreads() ? MoveReason.ZONE : null;
         }
         long now = nanoTime.getAsLong();
-        return peers.of(turn, now).takesCall(idempotent || reason == Reason.SLOW, now) ? null : reason;
+        return peers.of(turn, now).takesCall(idempotent || reason == MoveReason.SLOW, now) ? null : reason;
     }
 
     /**
@@ -117,7 +117,7 @@ public final class OutlierDetector<K> {
      *
      * @param share the share of the caller's zone in all instances if the call leaves it, else 1
      */
-    public void moved(Reason why, K from, K to, double share) {
+    public void moved(MoveReason why, K from, K to, double share) {
         run(now -> {
             CalledInstance source = peers.of(from, now);
             CalledInstance target = peers.of(to, now);
@@ -126,11 +126,12 @@ public final class OutlierDetector<K> {
             if (target.remote) {
                 target.gets(source.lastKind());
             }
-            if (why == Reason.UNHEALTHY) {
+            if (why == MoveReason.UNHEALTHY) {
                 source.compareWith(target);
             }
-            double fails = why == Reason.FAILING ? source.failures.results.rateAmongLast(Evidence.CALLS_OF_PROOF) : 0;
-            accounts.moved(why, source, target, why == Reason.ZONE && target.remote ? zone.loss() : fails, share, now);
+            double fails = why == MoveReason.FAILING ? source.failures.results.rateAmongLast(Cusum.CALLS_OF_PROOF) : 0;
+            budgets.moved(
+                    why, source, target, why == MoveReason.ZONE && target.remote ? zone.loss() : fails, share, now);
         });
     }
 
@@ -166,14 +167,14 @@ public final class OutlierDetector<K> {
                 late(late.instance(), now);
             }
             task.accept(now);
-            if (peers.forgetIdle(now) || outdated || spreads(now) != ruling.spreads() || accounts.changed) {
-                rule(now);
+            if (peers.forgetIdle(now) || outdated || spreads(now) != decision.spreads() || budgets.changed) {
+                decide(now);
             }
         });
     }
 
     private void late(CalledInstance instance, long now) {
-        Reason before = reasonToAvoid(instance);
+        MoveReason before = reasonToAvoid(instance);
         instance.workload.becameLate();
         peers.late(instance, now);
         outdated |= reasonToAvoid(instance) != before;
@@ -197,7 +198,7 @@ public final class OutlierDetector<K> {
         if (tellsOfZone(instance)) {
             zone.ended(outcome.mayComeFromLoad(), call.late(), now);
         }
-        Reason before = reasonToAvoid(instance);
+        MoveReason before = reasonToAvoid(instance);
         if (sent) {
             instance.rejections.add(outcome == Outcome.REJECTED);
         }
@@ -224,37 +225,41 @@ public final class OutlierDetector<K> {
         CalledInstance instance = call.instance();
         lastTrouble = troubled ? now : lastTrouble;
         boolean calm = now - lastTrouble >= CALM;
-        if (accounts.book(instance, outcome, call.began(), now)) {
-            ruling.avoided().forEach((key, reason) -> {
-                if (reason == Reason.FAILING) {
+        if (budgets.book(instance, outcome, call.began(), now)) {
+            decision.avoided().forEach((key, reason) -> {
+                if (reason == MoveReason.FAILING) {
                     peers.of(key, now).retest(now);
                 }
             });
         }
         baseline.add(
-                instance, outcome, now - call.began(), calm, !ruling.avoided().isEmpty() || ruling.spreads());
+                instance, outcome, now - call.began(), calm, !decision.avoided().isEmpty() || decision.spreads());
     }
 
     private boolean tellsOfZone(CalledInstance instance) {
-        return judging && !instance.avoided && !instance.remote && !ruling.spreads() && !accounts.isPaused(Reason.ZONE);
+        return judging
+                && !instance.avoided
+                && !instance.remote
+                && !decision.spreads()
+                && !budgets.isPaused(MoveReason.ZONE);
     }
 
     private boolean spreads(long now) {
-        return zone.spreads(now) && !accounts.isPaused(Reason.ZONE);
+        return zone.spreads(now) && !budgets.isPaused(MoveReason.ZONE);
     }
 
-    private @Nullable Reason reasonToAvoid(CalledInstance instance) {
+    private @Nullable MoveReason reasonToAvoid(CalledInstance instance) {
         if (instance.failures.isProven() && (judging || instance.unhealthy)) {
-            return Reason.FAILING;
+            return MoveReason.FAILING;
         }
         if (instance.unhealthy) {
-            return Reason.UNHEALTHY;
+            return MoveReason.UNHEALTHY;
         }
-        return judging && instance.lateness.isProven() ? Reason.SLOW : null;
+        return judging && instance.lateness.isProven() ? MoveReason.SLOW : null;
     }
 
     /** Decides on the worst instances first. */
-    private void rule(long now) {
+    private void decide(long now) {
         boolean anyIsHealthy = peers.all.values().stream().anyMatch(any -> !any.unhealthy);
         Map<K, CalledInstance> counted = new HashMap<>(peers.all);
         counted.values().removeIf(any -> anyIsHealthy && any.isUnready());
@@ -262,28 +267,29 @@ public final class OutlierDetector<K> {
         boolean mostAreUnhealthy =
                 counted.values().stream().filter(any -> any.unhealthy).count() > counted.size() / 2;
 
-        Map<K, Reason> avoided = new HashMap<>();
+        Map<K, MoveReason> avoided = new HashMap<>();
         Set<K> unready = new HashSet<>();
         troubled = spreads(now) || peers.all.values().stream().anyMatch(any -> reasonToAvoid(any) != null);
-        for (Reason kind : List.of(Reason.FAILING, Reason.UNHEALTHY, Reason.SLOW)) {
+        for (MoveReason kind : List.of(MoveReason.FAILING, MoveReason.UNHEALTHY, MoveReason.SLOW)) {
             peers.all.forEach((key, instance) -> {
-                if (reasonToAvoid(instance) != kind || accounts.isPaused(kind)) {
+                if (reasonToAvoid(instance) != kind || budgets.isPaused(kind)) {
                     return;
                 }
                 if (!counted.containsKey(key)) {
                     unready.add(key);
                     avoided.put(key, kind);
                 } else if (avoided.size() - unready.size() < limitFor(instance, counted.size())
-                        && !(kind == Reason.UNHEALTHY && mostAreUnhealthy)) {
+                        && !(kind == MoveReason.UNHEALTHY && mostAreUnhealthy)) {
                     avoided.put(key, kind);
                 }
             });
         }
         peers.all.forEach((key, instance) -> instance.avoided = avoided.containsKey(key));
-        accounts.nowMoving(avoided.values(), spreads(now));
+        budgets.nowMoving(avoided.values(), spreads(now));
         outdated = false;
-        Ruling<K> next = new Ruling<>(avoided, unready, spreads(now), accounts.pausedForInstances());
-        ruling = next.equals(ruling) ? ruling : next;
+        AvoidanceDecision<K> next =
+                new AvoidanceDecision<>(avoided, unready, spreads(now), budgets.pausedForInstances());
+        decision = next.equals(decision) ? decision : next;
     }
 
     /** Half of the instances may be avoided, or two thirds if they both fail and say that they are unhealthy. */

@@ -34,7 +34,7 @@ final class QueueWatch {
     /**
      * Records a call, and returns whether a queue grows.
      *
-     * @param delay see {@link UsualLatency#delayOf}
+     * @param delay see {@link LatencyEstimate#delayOf}
      * @param usually the share of calls that are delayed without a queue
      * @param relief when moves were last paused; the queue may still be long then, but should shrink
      */

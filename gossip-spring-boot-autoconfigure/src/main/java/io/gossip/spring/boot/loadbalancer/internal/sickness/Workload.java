@@ -9,7 +9,7 @@ package io.gossip.spring.boot.loadbalancer.internal.sickness;
  */
 final class Workload {
 
-    private final Results losses = new Results();
+    private final RecentResults losses = new RecentResults();
     private int onTime;
     private int overdue;
 

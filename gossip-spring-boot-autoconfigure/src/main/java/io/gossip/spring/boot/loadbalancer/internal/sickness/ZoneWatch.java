@@ -11,14 +11,14 @@ import java.util.function.DoubleSupplier;
 final class ZoneWatch {
 
     /** A zone is in trouble if it loses a quarter of so many calls, or if half as many in a row are late. */
-    private static final int WINDOW = 4 * Results.FEW;
+    private static final int WINDOW = 4 * RecentResults.FEW;
 
     private final Backoff spreading;
 
     /** Calls that are slow in any zone look like a hanging zone, so lateness spreads them only now and then. */
     private final Backoff afterLateness;
 
-    private Results lost = new Results();
+    private RecentResults lost = new RecentResults();
     private int lateInARow;
     private double loss;
 
@@ -39,7 +39,7 @@ final class ZoneWatch {
     void ended(boolean wasLost, boolean wasLate, long now) {
         lateInARow = wasLate ? lateInARow : 0;
         lost.add(wasLost);
-        if (lost.badAmongLast(WINDOW) >= Results.FEW) {
+        if (lost.badAmongLast(WINDOW) >= RecentResults.FEW) {
             spreading.begin(now);
             reset();
         }
@@ -55,7 +55,7 @@ final class ZoneWatch {
 
     private void reset() {
         loss = lost.rateAmongLast(WINDOW / 2);
-        lost = new Results();
+        lost = new RecentResults();
         lateInARow = 0;
     }
 }
