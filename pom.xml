@@ -81,6 +81,13 @@
         <test.forks>1</test.forks>
         <it.forks>1</it.forks>
 
+        <!--
+            Whether unit tests, and integration tests, print to the console. Otherwise TestLogListener writes their output
+            to target/test-logs, and shows it if a test fails.
+        -->
+        <test.verbose>false</test.verbose>
+        <it.verbose>${test.verbose}</it.verbose>
+
         <!-- For the test JVMs. Without -Xshare:off the JDK warns about class sharing as soon as Mockito attaches. -->
         <test.jvm.args>-Xshare:off</test.jvm.args>
 
@@ -226,6 +233,10 @@
                             <include>**/*Test.java</include>
                         </includes>
                         <excludedGroups>${excluded.tests}</excludedGroups>
+                        <printSummary>${test.verbose}</printSummary>
+                        <systemPropertyVariables>
+                            <test.log.console>${test.verbose}</test.log.console>
+                        </systemPropertyVariables>
                         <argLine>-XX:+EnableDynamicAgentLoading ${test.jvm.args} ${test.jvm.speed} -Dgossip.test.fork=${surefire.forkNumber}</argLine>
                         <forkCount>${test.forks}</forkCount>
                         <trimStackTrace>true</trimStackTrace>
@@ -241,6 +252,10 @@
                             <include>**/*IT.java</include>
                         </includes>
                         <excludedGroups>${excluded.its}</excludedGroups>
+                        <printSummary>${it.verbose}</printSummary>
+                        <systemPropertyVariables>
+                            <test.log.console>${it.verbose}</test.log.console>
+                        </systemPropertyVariables>
                         <argLine>-XX:+EnableDynamicAgentLoading ${test.jvm.args} ${test.jvm.speed} -Dgossip.test.fork=${surefire.forkNumber}</argLine>
                         <!-- The classes, not the jar: a repackaged application's jar cannot be put on a class path. -->
                         <classesDirectory>${project.build.outputDirectory}</classesDirectory>
@@ -404,6 +419,29 @@
             <id>all-tests</id>
             <properties>
                 <excluded.tests>none</excluded.tests>
+            </properties>
+        </profile>
+        <!-- Tests that are selected with -Dtest or -Dit.test print to the console. -->
+        <profile>
+            <id>selected-tests</id>
+            <activation>
+                <property>
+                    <name>test</name>
+                </property>
+            </activation>
+            <properties>
+                <test.verbose>true</test.verbose>
+            </properties>
+        </profile>
+        <profile>
+            <id>selected-its</id>
+            <activation>
+                <property>
+                    <name>it.test</name>
+                </property>
+            </activation>
+            <properties>
+                <it.verbose>true</it.verbose>
             </properties>
         </profile>
         <!--

@@ -69,6 +69,15 @@ tests() {
     done
 }
 
+# require_quiet COMMAND...: runs a build, and fails if it passes but prints a stack trace or too many lines. Downloads do not count.
+require_quiet() {
+    local log="$scratch/build.log" max_lines=599 lines
+    "$@" 2>&1 | tee "$log"
+    lines="$(grep -acvE 'Download(ing|ed) from ' "$log")"
+    ((lines <= max_lines)) || fail "the build has printed $lines lines, and at most $max_lines are allowed"
+    ! grep -aE -m 3 '^[[:space:]]+at [^ ]+\(.*\)' "$log" || fail "the build has printed a stack trace"
+}
+
 # Fails unless each integration test whose source is named on the standard input has run.
 require_reports() {
     local source class

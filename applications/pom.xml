@@ -62,5 +62,13 @@
             <artifactId>awaitility</artifactId>
             <scope>test</scope>
         </dependency>
+        <!-- TestLogListener, which keeps the build quiet. -->
+        <dependency>
+            <groupId>io.gossip</groupId>
+            <artifactId>gossip-core</artifactId>
+            <version>${project.version}</version>
+            <type>test-jar</type>
+            <scope>test</scope>
+        </dependency>
     </dependencies>
 </project>

@@ -88,6 +88,12 @@
             <artifactId>junit-jupiter</artifactId>
             <scope>test</scope>
         </dependency>
+        <!-- For TestLogListener. -->
+        <dependency>
+            <groupId>org.junit.platform</groupId>
+            <artifactId>junit-platform-launcher</artifactId>
+            <scope>test</scope>
+        </dependency>
         <!-- Assertions that read as sentences. -->
         <dependency>
             <groupId>org.assertj</groupId>
@@ -151,6 +157,7 @@
                             <skip>false</skip>
                             <includes>
                                 <include>io/gossip/testing/**</include>
+                                <include>META-INF/services/org.junit.*</include>
                             </includes>
                         </configuration>
                     </execution>

@@ -318,7 +318,10 @@
                                     <reportNameSuffix>many</reportNameSuffix>
                                     <systemPropertyVariables>
                                         <services.count>${services.count}</services.count>
+                                        <!-- Its tables are the result. -->
+                                        <test.log.console>true</test.log.console>
                                     </systemPropertyVariables>
+                                    <printSummary>true</printSummary>
                                 </configuration>
                             </execution>
                         </executions>

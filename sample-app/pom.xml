@@ -60,6 +60,14 @@
             <artifactId>spring-boot-starter-webmvc-test</artifactId>
             <scope>test</scope>
         </dependency>
+        <!-- TestLogListener, which keeps the build quiet. -->
+        <dependency>
+            <groupId>io.gossip</groupId>
+            <artifactId>gossip-core</artifactId>
+            <version>${project.version}</version>
+            <type>test-jar</type>
+            <scope>test</scope>
+        </dependency>
     </dependencies>
 
     <build>

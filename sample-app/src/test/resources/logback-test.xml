@@ -1,10 +1,12 @@
 <configuration>
-    <appender name="console" class="ch.qos.logback.core.ConsoleAppender">
+    <appender name="STDOUT" class="ch.qos.logback.core.ConsoleAppender">
         <encoder>
-            <pattern>%d{HH:mm:ss.SSS} %-5level %logger{0} - %msg%n</pattern>
+            <pattern>%d{HH:mm:ss.SSS} %-5level [%thread] %logger{20} - %msg%n</pattern>
         </encoder>
     </appender>
-    <root level="ERROR">
-        <appender-ref ref="console" />
+    <!-- To see more: mvn test -Dgossip.log=DEBUG -->
+    <logger name="io.gossip" level="${gossip.log:-WARN}" />
+    <root level="WARN">
+        <appender-ref ref="STDOUT" />
     </root>
 </configuration>
