@@ -82,11 +82,11 @@
         <it.forks>1</it.forks>
 
         <!--
-            Whether unit tests, and integration tests, print to the console. Otherwise TestLogListener writes their output
-            to target/test-logs, and shows it if a test fails.
+            Whether unit tests, and integration tests, are quiet. If so, Maven prints just the totals of a module, and
+            TestLogListener writes the output to target/test-logs and shows it if a test fails.
         -->
-        <test.verbose>false</test.verbose>
-        <it.verbose>${test.verbose}</it.verbose>
+        <test.quiet>true</test.quiet>
+        <it.quiet>${test.quiet}</it.quiet>
 
         <!-- For the test JVMs. Without -Xshare:off the JDK warns about class sharing as soon as Mockito attaches. -->
         <test.jvm.args>-Xshare:off</test.jvm.args>
@@ -233,9 +233,11 @@
                             <include>**/*Test.java</include>
                         </includes>
                         <excludedGroups>${excluded.tests}</excludedGroups>
-                        <printSummary>${test.verbose}</printSummary>
+                        <statelessTestsetInfoReporter>
+                            <disable>${test.quiet}</disable>
+                        </statelessTestsetInfoReporter>
                         <systemPropertyVariables>
-                            <test.log.console>${test.verbose}</test.log.console>
+                            <test.log.quiet>${test.quiet}</test.log.quiet>
                         </systemPropertyVariables>
                         <argLine>-XX:+EnableDynamicAgentLoading ${test.jvm.args} ${test.jvm.speed} -Dgossip.test.fork=${surefire.forkNumber}</argLine>
                         <forkCount>${test.forks}</forkCount>
@@ -252,9 +254,11 @@
                             <include>**/*IT.java</include>
                         </includes>
                         <excludedGroups>${excluded.its}</excludedGroups>
-                        <printSummary>${it.verbose}</printSummary>
+                        <statelessTestsetInfoReporter>
+                            <disable>${it.quiet}</disable>
+                        </statelessTestsetInfoReporter>
                         <systemPropertyVariables>
-                            <test.log.console>${it.verbose}</test.log.console>
+                            <test.log.quiet>${it.quiet}</test.log.quiet>
                         </systemPropertyVariables>
                         <argLine>-XX:+EnableDynamicAgentLoading ${test.jvm.args} ${test.jvm.speed} -Dgossip.test.fork=${surefire.forkNumber}</argLine>
                         <!-- The classes, not the jar: a repackaged application's jar cannot be put on a class path. -->
@@ -430,7 +434,7 @@
                 </property>
             </activation>
             <properties>
-                <test.verbose>true</test.verbose>
+                <test.quiet>false</test.quiet>
             </properties>
         </profile>
         <profile>
@@ -441,7 +445,7 @@
                 </property>
             </activation>
             <properties>
-                <it.verbose>true</it.verbose>
+                <it.quiet>false</it.quiet>
             </properties>
         </profile>
         <!--

@@ -117,8 +117,10 @@ duration() { printf '%3d:%02d  %s' $(($1 / 60)) $(($1 % 60)) "$2"; }
 
 # Last, because a reader may get only the end of the output.
 failed_tests() {
-    find . -path '*/target/*-reports/*.txt' -not -path './target/*' -newer "$scratch/started" \
-        -exec grep -h -A 5 -E '^io\..*<<< (FAILURE|ERROR)!$' {} + | cut -c 1-300 | sed -n 1,36p || true
+    find . -path '*/target/*-reports/TEST-*.xml' -not -path './target/*' -newer "$scratch/started" -exec perl -0777 -ne '
+        while (/<testcase name="([^"]*)" classname="([^"]*)"[^>]*>\s*<(?:failure|error)\b[^>]*>(?:<!\[CDATA\[)?((?:.*\n){1,5})/g) {
+            print "$2.$1\n", $3 =~ s/\]\]>.*/\n/sr;
+        }' {} + | cut -c 1-300 | sed -n 1,36p || true
 }
 
 # Starts the step in the variable `background_step` before its turn. It gets only the processor time that nothing else wants, so it does

@@ -319,9 +319,11 @@
                                     <systemPropertyVariables>
                                         <services.count>${services.count}</services.count>
                                         <!-- Its tables are the result. -->
-                                        <test.log.console>true</test.log.console>
+                                        <test.log.quiet>false</test.log.quiet>
                                     </systemPropertyVariables>
-                                    <printSummary>true</printSummary>
+                                    <statelessTestsetInfoReporter>
+                                        <disable>false</disable>
+                                    </statelessTestsetInfoReporter>
                                 </configuration>
                             </execution>
                         </executions>

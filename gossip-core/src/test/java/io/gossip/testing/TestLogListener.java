@@ -39,8 +39,7 @@ public final class TestLogListener implements TestExecutionListener {
     /** The root POM sets the first property. An IDE may copy it from there, but only Maven sets the second. */
     public TestLogListener() {
         this(
-                "false".equals(System.getProperty("test.log.console"))
-                        && System.getProperty("surefire.test.class.path") != null,
+                Boolean.getBoolean("test.log.quiet") && System.getProperty("surefire.test.class.path") != null,
                 Path.of("target", "test-logs"));
     }
 
@@ -83,9 +82,9 @@ public final class TestLogListener implements TestExecutionListener {
         String report = "FAILED: " + test.getDisplayName() + ", see " + log.path();
         String trace = result.getThrowable().map(TestLogListener::stackTrace).orElse("");
         if (++failures <= MAX_REPORTS) {
-            List<String> lines = log.readNew().lines().toList();
+            List<String> lines = withoutForeignFrames(log.readNew()).toList();
             report += indent(lines.stream().skip(Math.max(0, lines.size() - MAX_LOG_LINES)))
-                    + indent(trace.lines().filter(line -> !isForeignFrame(line)).limit(MAX_EXCEPTION_LINES));
+                    + indent(withoutForeignFrames(trace).limit(MAX_EXCEPTION_LINES));
         }
         // One call, so that the reports of several test JVMs do not mix.
         console.println(report);
@@ -99,8 +98,8 @@ public final class TestLogListener implements TestExecutionListener {
         return text.toString();
     }
 
-    private static boolean isForeignFrame(String line) {
-        return line.matches("\t+(at |\\.\\.\\. ).*") && !line.contains("io.gossip.");
+    private static Stream<String> withoutForeignFrames(String text) {
+        return text.lines().filter(line -> !line.matches("\t+at .*") || line.contains("io.gossip."));
     }
 
     private static String indent(Stream<String> lines) {
