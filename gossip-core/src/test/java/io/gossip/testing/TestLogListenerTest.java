@@ -7,7 +7,7 @@ import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.file.Path;
-import java.util.Optional;
+import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Disabled;
 import org.junit.jupiter.api.RepeatedTest;
@@ -109,7 +109,7 @@ class TestLogListenerTest {
                 System.out.println("line " + i);
             }
             // Through the JDK, so that the stack trace has a foreign frame.
-            Optional.of("the failure").ifPresent(message -> {
+            List.of("the failure").forEach(message -> {
                 throw new AssertionError(message, new IllegalStateException("the cause"));
             });
         }
