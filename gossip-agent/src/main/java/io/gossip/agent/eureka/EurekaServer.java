@@ -53,8 +53,9 @@ final class EurekaServer implements SmartLifecycle {
         LegacyEurekaServers legacyServers = new LegacyEurekaServers(properties.servers());
         EurekaRegistry standIn = new EurekaRegistry(
                 node, offers, legacyServers, properties.warmUp(), System::nanoTime, InstantSource.system());
+        LeaseReplicator replicator = new LeaseReplicator(legacyServers, standIn.leases());
         EurekaServlet servlet =
-                new EurekaServlet(standIn.leases(), legacyServers, standIn::listing, properties.password());
+                new EurekaServlet(standIn.leases(), legacyServers, replicator, standIn::listing, properties.password());
 
         TomcatServletWebServerFactory factory = new TomcatServletWebServerFactory(properties.port());
         factory.setAddress(properties.listenAddress());
@@ -76,7 +77,7 @@ final class EurekaServer implements SmartLifecycle {
                     web.getPort());
         }
 
-        legacyServers.start(standIn.leases()::followOverride);
+        legacyServers.start(replicator::reconcile);
         running = new Running(web, new Poller("gossip-eureka", EurekaRegistry.TICK, standIn::tick), legacyServers);
     }
 

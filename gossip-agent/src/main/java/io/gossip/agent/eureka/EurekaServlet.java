@@ -37,6 +37,7 @@ final class EurekaServlet extends HttpServlet {
 
     private final Leases leases;
     private final LegacyEurekaServers legacyServers;
+    private final LeaseReplicator replicator;
     private final Supplier<Optional<FetchedRegistry>> listing;
     private final @Nullable String password;
     private final RateLimitedLog complaints = new RateLimitedLog(LoggerFactory.getLogger(EurekaServlet.class));
@@ -45,10 +46,12 @@ final class EurekaServlet extends HttpServlet {
     EurekaServlet(
             Leases leases,
             LegacyEurekaServers legacyServers,
+            LeaseReplicator replicator,
             Supplier<Optional<FetchedRegistry>> listing,
             @Nullable String password) {
         this.leases = leases;
         this.legacyServers = legacyServers;
+        this.replicator = replicator;
         this.listing = listing;
         this.password = password;
     }
@@ -188,7 +191,7 @@ final class EurekaServlet extends HttpServlet {
         if (!instance.key().equals(new Key(app, instance.key().id()))) {
             throw RejectedRequestException.invalid("app must be the name in the path");
         }
-        legacyServers.register(leases.register(instance));
+        replicator.register(leases.register(instance).key());
         if (!instance.isCallable() && instance.calledPort() != 0) {
             complaints.warn(
                     "address",
@@ -202,7 +205,7 @@ final class EurekaServlet extends HttpServlet {
 
     private HttpStatus renew(Key key, HttpServletRequest request) {
         Optional<Instance> renewed = leases.renew(key, dirty(request));
-        renewed.ifPresent(legacyServers::renew);
+        renewed.map(Instance::key).ifPresent(replicator::renew);
         return found(renewed.isPresent());
     }
 
@@ -211,7 +214,7 @@ final class EurekaServlet extends HttpServlet {
         if (!leased && legacyServers.has(key)) {
             return found(legacyServers.change("DELETE", key, ""));
         }
-        legacyServers.repeat("DELETE", key, "");
+        replicator.cancel(key);
         return found(leased);
     }
 
@@ -224,8 +227,7 @@ final class EurekaServlet extends HttpServlet {
             rest.add(UriUtils.encode(name, UTF_8) + "="
                     + (status ? status(request).name() : UriUtils.encode(value, UTF_8)));
         });
-        if (leases.change(key, change)) {
-            legacyServers.repeat(request.getMethod(), key, rest.toString());
+        if (replicator.change(request.getMethod(), key, rest.toString(), change)) {
             return HttpStatus.OK;
         }
         return found(legacyServers.has(key) && legacyServers.change(request.getMethod(), key, rest.toString()));

@@ -16,6 +16,8 @@ import org.jspecify.annotations.Nullable;
 /** Sends requests to a group of Eureka servers. Like any client, it uses one server until that fails. Thread-safe. */
 final class ServerClient {
 
+    static final byte[] NO_BODY = {};
+
     private static final int TIMEOUT_MILLIS = 8_000;
     private static final int MAX_ANSWER_BYTES = 64 * 1024 * 1024;
 

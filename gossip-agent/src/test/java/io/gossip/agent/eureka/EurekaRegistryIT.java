@@ -14,6 +14,7 @@ import io.gossip.agent.internal.Offers;
 import io.gossip.discovery.ServiceInstance;
 import io.gossip.testing.Authority;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.function.UnaryOperator;
@@ -217,7 +218,9 @@ class EurekaRegistryIT {
     @Test
     void anInstanceThatAnAgentHasPassedOnDoesNotComeBackFromTheOldServers() throws Exception {
         try (LegacyEurekaServers servers = new LegacyEurekaServers(List.of(first.url()))) {
-            servers.register(Registrations.instance("one"));
+            Leases leases = new Leases(() -> "agent", proxied -> {}, System::nanoTime, InstantSource.system());
+            new LeaseReplicator(servers, leases)
+                    .register(leases.register(Registrations.instance("one")).key());
             patiently().until(() -> first.ids().contains("one"));
             servers.fetch();
             assertThat(servers.haveAnswered()).isTrue();
