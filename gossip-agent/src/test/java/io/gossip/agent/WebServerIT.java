@@ -88,7 +88,7 @@ class WebServerIT {
 
     /** A gateway's discovery locator would publish any service. */
     @Test
-    void aStandInWithoutRegistrationOffersItsClientsButNotItself() throws Exception {
+    void aEurekaRegistryWithoutRegistrationOffersItsClientsButNotItself() throws Exception {
         int port = FreePorts.first();
         try (ConfigurableApplicationContext agent = start(
                 "--gossip.registration.enabled=false",

@@ -23,14 +23,14 @@ final class ExportReader {
     private record Omission(String service, String reason) {}
 
     private final ImportSettings settings;
-    private final ImportQuota room;
+    private final ImportQuota quota;
     private final BiConsumer<String, String> ignored;
     private final List<Omission> omissions = new ArrayList<>();
 
     /** @param ignored is told the name of a service, and why it, or one of its instances, is left out */
-    ExportReader(ImportSettings settings, ImportQuota room, BiConsumer<String, String> ignored) {
+    ExportReader(ImportSettings settings, ImportQuota quota, BiConsumer<String, String> ignored) {
         this.settings = settings;
-        this.room = room;
+        this.quota = quota;
         this.ignored = ignored;
     }
 
@@ -53,11 +53,11 @@ final class ExportReader {
                 continue;
             }
             count += entries.size();
-            requireRoom(count, bytes);
+            requireQuota(count, bytes);
             List<ProxiedInstance> instances = ListedServices.instances(
                     name, entries, ServiceCopy.LINKED_VERSION, this::imported, why -> leaveOut(service, why));
             bytes += instances.stream().mapToInt(ProxiedInstance::bytes).sum();
-            requireRoom(count, bytes);
+            requireQuota(count, bytes);
             services.put(name, instances);
         }
         return services;
@@ -73,9 +73,9 @@ final class ExportReader {
         ignored.accept(service, reason);
     }
 
-    private void requireRoom(int count, int bytes) throws IOException {
-        if (count > room.instances() || bytes > room.bytes()) {
-            throw new IOException("it has more than the " + room.instances() + " instances or " + room.bytes()
+    private void requireQuota(int count, int bytes) throws IOException {
+        if (count > quota.instances() || bytes > quota.bytes()) {
+            throw new IOException("it has more than the " + quota.instances() + " instances or " + quota.bytes()
                     + " bytes that this import may hold");
         }
     }

@@ -74,7 +74,7 @@ final class ExportServlet extends HttpServlet {
 
     private final List<String> passwords;
     private final Counter refused;
-    private final RateLimitedLog complaints = new RateLimitedLog(LoggerFactory.getLogger(ExportServlet.class));
+    private final RateLimitedLog warnings = new RateLimitedLog(LoggerFactory.getLogger(ExportServlet.class));
     private volatile Version current = new Version(null);
     private volatile @Nullable X509TrustManager importers;
 
@@ -140,7 +140,7 @@ final class ExportServlet extends HttpServlet {
 
     private void refuse(HttpServletRequest request, String reason) {
         refused.increment();
-        complaints.warn(reason, "Refused the export to " + request.getRemoteAddr() + ": " + reason);
+        warnings.warn(reason, "Refused the export to " + request.getRemoteAddr() + ": " + reason);
     }
 
     private void answer(HttpServletRequest request, HttpServletResponse response) throws IOException {

@@ -38,7 +38,7 @@ final class ImportState implements ExportPoller.Receiver<Map<String, List<Proxie
     private final ExportReader reader;
     private final Runnable countFailure;
     private final LongSupplier nanoTime;
-    private final RateLimitedLog complaints = new RateLimitedLog(log);
+    private final RateLimitedLog warnings = new RateLimitedLog(log);
     private volatile Received<Map<String, List<ProxiedInstance>>> whole;
     private volatile List<Received<Map<String, List<ProxiedInstance>>>> partials = List.of();
     private volatile long answeredNanos;
@@ -88,7 +88,7 @@ final class ImportState implements ExportPoller.Receiver<Map<String, List<Proxie
             countFailure.run(); // as with a whole export, one exporter that answers is enough
         }
         if (!problems.isEmpty()) {
-            complaints.warn(
+            warnings.warn(
                     "link",
                     (partial.isEmpty() ? "Cannot import from " : "Cannot get the whole list from ") + settings.name()
                             + ", and will keep trying: "

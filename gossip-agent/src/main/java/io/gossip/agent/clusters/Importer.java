@@ -47,7 +47,7 @@ final class Importer implements SmartLifecycle {
     private static final Duration BETWEEN_OFFERS = Duration.ofMillis(200);
 
     private record Import(
-            ExportPoller<?> poller, ImportState link, ImportQuota room, List<ServiceCopy> copies, Counter errors) {}
+            ExportPoller<?> poller, ImportState state, ImportQuota quota, List<ServiceCopy> copies, Counter errors) {}
 
     /** Needs no shutdown: each request has a time limit, and idle threads end. */
     private final Executor requests = Executors.newCachedThreadPool(new DaemonThreadFactory("gossip-request"));
@@ -55,7 +55,7 @@ final class Importer implements SmartLifecycle {
     private final GossipNode node;
     private final Offers offers;
     private final List<Import> imports;
-    private final RateLimitedLog complaints = new RateLimitedLog(LoggerFactory.getLogger(Importer.class));
+    private final RateLimitedLog warnings = new RateLimitedLog(LoggerFactory.getLogger(Importer.class));
     private volatile List<Poller> threads = List.of();
     private long offeredNanos = System.nanoTime() - BETWEEN_OFFERS.toNanos();
     private Catalog seenCatalog = Catalog.EMPTY;
@@ -65,34 +65,34 @@ final class Importer implements SmartLifecycle {
             GossipNode node,
             Offers offers,
             List<ImportSettings> all,
-            ImportQuota room,
+            ImportQuota quota,
             SslBundles bundles,
             MeterRegistry meters) {
         this.node = node;
         this.offers = offers;
         this.imports = all.stream()
-                .map(settings -> create(settings, room, bundles, meters))
+                .map(settings -> create(settings, quota, bundles, meters))
                 .toList();
     }
 
-    private Import create(ImportSettings settings, ImportQuota room, SslBundles bundles, MeterRegistry meters) {
+    private Import create(ImportSettings settings, ImportQuota quota, SslBundles bundles, MeterRegistry meters) {
         Counter errors = Counter.builder("gossip.import.errors")
                 .description(
                         "Requests to another cluster that failed, and how often an imported instance or service was left out or not confirmed")
                 .tag("import", settings.name())
                 .register(meters);
-        ExportReader reader = new ExportReader(settings, room, (service, reason) -> {
+        ExportReader reader = new ExportReader(settings, quota, (service, reason) -> {
             errors.increment();
-            complaints.warn(
+            warnings.warn(
                     settings.localName(service),
                     "Cannot import all of " + service + " from " + settings.name() + ": " + reason);
         });
-        ImportState link = new ImportState(settings, reader, errors::increment, System::nanoTime);
+        ImportState state = new ImportState(settings, reader, errors::increment, System::nanoTime);
         ExportPoller<?> poller = new ExportPoller<>(
-                settings.urls(), settings.client(bundles), ImportState.PACE, link, requests, System::nanoTime);
+                settings.urls(), settings.client(bundles), ImportState.PACE, state, requests, System::nanoTime);
         TimeGauge.builder(
                         "gossip.import.age",
-                        link,
+                        state,
                         TimeUnit.MILLISECONDS,
                         any -> any.age().toMillis())
                 .description("Time since this agent last heard from another cluster")
@@ -101,7 +101,7 @@ final class Importer implements SmartLifecycle {
         List<ServiceCopy> copies = settings.services().stream()
                 .map(service -> new ServiceCopy(settings.localName(service), settings.name()))
                 .toList();
-        return new Import(poller, link, room, copies, errors);
+        return new Import(poller, state, quota, copies, errors);
     }
 
     @Override
@@ -120,14 +120,14 @@ final class Importer implements SmartLifecycle {
         List<ProxiedInstance> all = new ArrayList<>();
         for (Import one : imports) {
             one.copies.forEach(copy -> update(one, copy, peers, now));
-            ServiceCopy.fit(one.copies, one.room);
+            ServiceCopy.fit(one.copies, one.quota);
             for (ServiceCopy copy : one.copies) {
                 String obstacle = obstacleTo(copy);
                 if (obstacle == null) {
                     all.addAll(copy.entries());
                 } else {
                     one.errors.increment();
-                    complaints.warn(copy.service(), "Not offering the imported " + copy.service() + ": " + obstacle);
+                    warnings.warn(copy.service(), "Not offering the imported " + copy.service() + ": " + obstacle);
                 }
             }
         }
@@ -137,12 +137,12 @@ final class Importer implements SmartLifecycle {
     }
 
     private void update(Import one, ServiceCopy copy, Supplier<Map<String, List<ServiceCopy.Peer>>> peers, long now) {
-        ImportState.Listing whole = one.link.whole(copy.service());
+        ImportState.Listing whole = one.state.whole(copy.service());
         if (whole != null) {
             copy.confirm(whole.instances(), now - whole.age().toMillis());
             return;
         }
-        List<ImportState.Listing> partial = one.link.partial(copy.service());
+        List<ImportState.Listing> partial = one.state.partial(copy.service());
         copy.follow(peers.get().getOrDefault(copy.service(), List.of()), partial, now);
         if (!partial.isEmpty() && copy.hasStale()) {
             one.errors.increment(); // no request fails, and the age stays low, so nothing else raises an alert

@@ -178,7 +178,7 @@ final class ServiceCopy {
     }
 
     /** Sightings pile up, so the copies of one import forget the instances that are unconfirmed the longest. */
-    static void fit(List<ServiceCopy> copies, ImportQuota room) {
+    static void fit(List<ServiceCopy> copies, ImportQuota quota) {
         if (copies.stream().noneMatch(copy -> copy.grown)) {
             return;
         }
@@ -191,7 +191,7 @@ final class ServiceCopy {
         long bytes = 0;
         for (Sighting one : all) {
             bytes += one.instance.bytes();
-            if (++count > room.instances() || bytes > room.bytes()) {
+            if (++count > quota.instances() || bytes > quota.bytes()) {
                 surplus.add(one.instance);
             }
         }

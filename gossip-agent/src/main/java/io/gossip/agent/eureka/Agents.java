@@ -24,7 +24,7 @@ final class Agents {
     private final Supplier<String> self;
     private final Offers offers;
     private final Leases leases;
-    private final RateLimitedLog complaints = new RateLimitedLog(LoggerFactory.getLogger(Agents.class));
+    private final RateLimitedLog warnings = new RateLimitedLog(LoggerFactory.getLogger(Agents.class));
     private Map<ProxiedInstance, Optional<Lease>> decoded = Map.of();
 
     Agents(Supplier<String> self, Offers offers, Leases leases) {
@@ -60,7 +60,7 @@ final class Agents {
             return true;
         }
         if (list.stream().anyMatch(proxied -> proxied.notes().containsKey(Lease.EUREKA))) {
-            complaints.warn(
+            warnings.warn(
                     "sender",
                     "Ignoring the Eureka registrations of " + Printable.of(member)
                             + ", because its certificate does not name " + AGENT);
@@ -82,7 +82,7 @@ final class Agents {
         } catch (RejectedRequestException | IllegalArgumentException e) {
             // reported below
         }
-        complaints.warn("lease", "Ignoring an invalid lease of another agent for " + Printable.of(proxied.service()));
+        warnings.warn("lease", "Ignoring an invalid lease of another agent for " + Printable.of(proxied.service()));
         return Optional.empty();
     }
 

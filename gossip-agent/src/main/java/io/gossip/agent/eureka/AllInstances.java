@@ -16,8 +16,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** What Eureka clients see: the instances of the old servers, the agents, the members and the imports, each once. */
-record AllInstances(List<Instance> onOldServers, List<Instance> leased, Catalog catalog) {
+/** What Eureka clients see: the instances of the legacy servers, the agents, the members and the imports, each once. */
+record AllInstances(List<Instance> onLegacyServers, List<Instance> leased, Catalog catalog) {
 
     /** A client with both starters would add these to a member's metadata from its copy, long after their end. */
     private static final Set<String> PASSING_REPORTS =
@@ -26,7 +26,7 @@ record AllInstances(List<Instance> onOldServers, List<Instance> leased, Catalog 
     /** An application with both starters is listed as it has registered itself, unless that is about to end. */
     Map<Key, Instance> byKey() {
         Map<Key, Instance> all = new HashMap<>();
-        onOldServers.forEach(instance -> all.put(instance.key(), instance));
+        onLegacyServers.forEach(instance -> all.put(instance.key(), instance));
         leased.forEach(instance -> all.put(instance.key(), instance));
         Set<String> registered = new HashSet<>();
         for (Instance instance : all.values()) {

@@ -39,7 +39,7 @@ record EurekaProperties(
 
     static final String PREFIX = "gossip.agent.eureka";
 
-    /** Matches if the stand-in is switched on. Spring Boot's condition takes {@code yes} for false. */
+    /** Matches if the Eureka registry is switched on. Spring Boot's condition takes {@code yes} for false. */
     static final class Enabled implements Condition {
         @Override
         public boolean matches(ConditionContext context, AnnotatedTypeMetadata metadata) {

@@ -19,7 +19,7 @@ import org.springframework.core.SpringProperties;
 import org.springframework.stereotype.Component;
 
 /**
- * Runs the stand-in while the node runs. It has a web server of its own, so that the agent's other port stays
+ * Runs the Eureka registry while the node runs. It has a web server of its own, so that the agent's other port stays
  * read-only.
  */
 @Component
@@ -51,11 +51,11 @@ final class EurekaServer implements SmartLifecycle {
     public void start() {
         properties.check();
         LegacyEurekaServers legacyServers = new LegacyEurekaServers(properties.servers());
-        EurekaRegistry standIn = new EurekaRegistry(
+        EurekaRegistry registry = new EurekaRegistry(
                 node, offers, legacyServers, properties.warmUp(), System::nanoTime, InstantSource.system());
-        LeaseReplicator replicator = new LeaseReplicator(legacyServers, standIn.leases());
-        EurekaServlet servlet =
-                new EurekaServlet(standIn.leases(), legacyServers, replicator, standIn::listing, properties.password());
+        LeaseReplicator replicator = new LeaseReplicator(legacyServers, registry.leases());
+        EurekaServlet servlet = new EurekaServlet(
+                registry.leases(), legacyServers, replicator, registry::listing, properties.password());
 
         TomcatServletWebServerFactory factory = new TomcatServletWebServerFactory(properties.port());
         factory.setAddress(properties.listenAddress());
@@ -78,7 +78,7 @@ final class EurekaServer implements SmartLifecycle {
         }
 
         legacyServers.start(replicator::reconcile);
-        running = new Running(web, new Poller("gossip-eureka", EurekaRegistry.TICK, standIn::tick), legacyServers);
+        running = new Running(web, new Poller("gossip-eureka", EurekaRegistry.TICK, registry::tick), legacyServers);
     }
 
     @Override

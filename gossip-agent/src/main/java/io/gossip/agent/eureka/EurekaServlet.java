@@ -40,7 +40,7 @@ final class EurekaServlet extends HttpServlet {
     private final LeaseReplicator replicator;
     private final Supplier<Optional<FetchedRegistry>> listing;
     private final @Nullable String password;
-    private final RateLimitedLog complaints = new RateLimitedLog(LoggerFactory.getLogger(EurekaServlet.class));
+    private final RateLimitedLog warnings = new RateLimitedLog(LoggerFactory.getLogger(EurekaServlet.class));
 
     /** @param listing empty while instances may be missing */
     EurekaServlet(
@@ -75,14 +75,14 @@ final class EurekaServlet extends HttpServlet {
             List<String> path = path(request);
             HttpStatus status = reads ? read(path, request, response) : write(path, request);
             response.setStatus(status.value());
-        } catch (RejectedRequestException refusal) {
-            complaints.warn(
-                    refusal.status().name(),
+        } catch (RejectedRequestException rejection) {
+            warnings.warn(
+                    rejection.status().name(),
                     "Refused " + Printable.of(request.getMethod() + " " + request.getRequestURI()) + " from "
-                            + request.getRemoteAddr() + ": " + refusal.getMessage());
-            response.setStatus(refusal.status().value());
+                            + request.getRemoteAddr() + ": " + rejection.getMessage());
+            response.setStatus(rejection.status().value());
             response.setContentType("text/plain;charset=UTF-8");
-            response.getOutputStream().write((refusal.getMessage() + "\n").getBytes(UTF_8));
+            response.getOutputStream().write((rejection.getMessage() + "\n").getBytes(UTF_8));
         }
     }
 
@@ -193,7 +193,7 @@ final class EurekaServlet extends HttpServlet {
         }
         replicator.register(leases.register(instance).key());
         if (!instance.isCallable() && instance.calledPort() != 0) {
-            complaints.warn(
+            warnings.warn(
                     "address",
                     "Members do not find an instance of " + Printable.of(instance.service())
                             + ", because they could not call "
@@ -218,7 +218,7 @@ final class EurekaServlet extends HttpServlet {
         return found(leased);
     }
 
-    /** Changes an instance where it is registered: here, or on the old servers. */
+    /** Changes an instance where it is registered: here, or on the legacy servers. */
     private HttpStatus change(List<String> path, HttpServletRequest request, UnaryOperator<Instance> change) {
         Key key = key(path);
         StringJoiner rest = new StringJoiner("&", "/" + path.get(3) + "?", "");

@@ -180,7 +180,7 @@ final class Leases {
         return known.isPresent();
     }
 
-    /** Takes over the override of a copy on the old servers, with the status that has resulted there. */
+    /** Takes over the override of a copy on the legacy servers, with the status that has resulted there. */
     void followOverride(Instance copy) {
         change(
                 copy.key(),

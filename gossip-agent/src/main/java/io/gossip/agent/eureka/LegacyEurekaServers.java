@@ -43,7 +43,7 @@ final class LegacyEurekaServers implements LeaseReplicator.Servers, AutoCloseabl
     private final ThreadPoolExecutor forwarding =
             DaemonThreadFactory.executor("gossip-eureka-forward", 1, Leases.MAX_INSTANCES);
 
-    private final RateLimitedLog complaints = new RateLimitedLog(log);
+    private final RateLimitedLog warnings = new RateLimitedLog(log);
     private volatile Consumer<Map<Key, Status>> afterFetch = listed -> {};
     private volatile List<Instance> instances = List.of();
     private volatile boolean asked;
@@ -108,7 +108,7 @@ final class LegacyEurekaServers implements LeaseReplicator.Servers, AutoCloseabl
             afterFetch.accept(listedOverrides);
             answered = true;
         } catch (IOException | RuntimeException e) {
-            complaints.warn(
+            warnings.warn(
                     "fetch",
                     "Cannot fetch from the Eureka servers, so their last answer stays in use. If they are switched off, remove "
                             + EurekaProperties.PREFIX + ".servers. The cause: " + e.getMessage());
@@ -126,7 +126,7 @@ final class LegacyEurekaServers implements LeaseReplicator.Servers, AutoCloseabl
                 try {
                     found.add(InstanceReader.read(instance));
                 } catch (RejectedRequestException e) {
-                    complaints.warn(
+                    warnings.warn(
                             "instance",
                             "Ignoring an instance of "
                                     + Printable.of(application.path("name").toString()) + " on the Eureka servers: "
@@ -169,7 +169,7 @@ final class LegacyEurekaServers implements LeaseReplicator.Servers, AutoCloseabl
             forwarding.execute(task);
         } catch (RejectedExecutionException e) {
             if (!forwarding.isShutdown()) {
-                complaints.warn("forward", "Cannot pass a request on to the Eureka servers: too many are waiting");
+                warnings.warn("forward", "Cannot pass a request on to the Eureka servers: too many are waiting");
             }
         }
     }

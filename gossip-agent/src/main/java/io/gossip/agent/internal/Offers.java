@@ -34,7 +34,7 @@ public final class Offers {
 
     private final Serf serf;
     private final ProxiedInstances cluster;
-    private final RateLimitedLog complaints = new RateLimitedLog(LoggerFactory.getLogger(Offers.class));
+    private final RateLimitedLog warnings = new RateLimitedLog(LoggerFactory.getLogger(Offers.class));
     private final Map<Part, List<ProxiedInstance>> parts = new EnumMap<>(Part.class);
     private CompletableFuture<?> lastOffer = CompletableFuture.completedFuture(null);
 
@@ -67,7 +67,7 @@ public final class Offers {
                 parts.values().stream().flatMap(List::stream).toList();
         lastOffer = cluster.offer(allowed(all)).whenComplete((done, failure) -> {
             if (failure != null && serf.self().status() == MemberStatus.ALIVE) {
-                complaints.warn(
+                warnings.warn(
                         "failure", "Cannot offer the registered or imported instances to the cluster: " + failure);
             }
         });
@@ -89,7 +89,7 @@ public final class Offers {
                 allowed.add(proxied);
             } catch (IllegalArgumentException e) {
                 if (proxied.status().equals(ProxiedInstance.UP)) {
-                    complaints.warn(
+                    warnings.warn(
                             "offer",
                             "Cannot offer an instance of " + Printable.of(proxied.service()) + " to the cluster: "
                                     + e.getMessage());

@@ -36,7 +36,7 @@ public final class QueuedHandshakes extends Http11NioProtocol {
 
     private static final class Endpoint extends NioEndpoint {
 
-        private final RateLimitedLog complaints = new RateLimitedLog(LoggerFactory.getLogger(QueuedHandshakes.class));
+        private final RateLimitedLog warnings = new RateLimitedLog(LoggerFactory.getLogger(QueuedHandshakes.class));
         private final Semaphore turns;
 
         Endpoint(Semaphore turns) {
@@ -61,8 +61,7 @@ public final class QueuedHandshakes extends Http11NioProtocol {
         /** @param first whether nothing has been spent on this connection yet */
         private void awaitTurn(boolean first) throws IOException {
             if (first && turns.getQueueLength() >= MAX_WAITING) {
-                complaints.warn(
-                        "busy", "Too many callers connect to the export at once, so some of them must try again");
+                warnings.warn("busy", "Too many callers connect to the export at once, so some of them must try again");
                 throw new IOException("too many handshakes are waiting");
             }
             turns.acquireUninterruptibly();

@@ -1,4 +1,4 @@
-/** What the stand-in for Eureka and the links between clusters share. Start with {@code Offers}. */
+/** What the Eureka registry and the links between clusters share. Start with {@code Offers}. */
 @NullMarked
 package io.gossip.agent.internal;
 

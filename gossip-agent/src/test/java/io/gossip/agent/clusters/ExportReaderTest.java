@@ -24,7 +24,7 @@ class ExportReaderTest {
     private static final String VALID = "{'id':'a','host':'10.0.0.1','port':80,'secure':false}";
 
     private final List<String> ignored = new ArrayList<>();
-    private ImportQuota room = ImportQuota.ALL;
+    private ImportQuota quota = ImportQuota.ALL;
 
     @Test
     void anExportNeverChoosesItsNamesOrItsZonesHere() throws IOException {
@@ -94,14 +94,14 @@ class ExportReaderTest {
         assertThatIOException().isThrownBy(() -> read("{'services':{'other':[" + "{},".repeat(600_000) + "{}]}}"));
         assertThatIOException().isThrownBy(() -> read("[".repeat(100_000)));
 
-        room = new ImportQuota(1, 1_000);
+        quota = new ImportQuota(1, 1_000);
         assertThatIOException().isThrownBy(() -> read(two)).withMessageContaining("1 instances");
-        room = new ImportQuota(2, 100);
+        quota = new ImportQuota(2, 100);
         assertThatIOException().isThrownBy(() -> read(two)).withMessageContaining("100 bytes");
     }
 
     private Map<String, List<ProxiedInstance>> read(String json) throws IOException {
-        return new ExportReader(WEST, room, (service, reason) -> ignored.add(service + ": " + reason))
+        return new ExportReader(WEST, quota, (service, reason) -> ignored.add(service + ": " + reason))
                 .read(new Exporters.Download(null, json.replace('\'', '"').getBytes(UTF_8), true));
     }
 }

@@ -39,7 +39,7 @@ class ImportStateTest {
     private int leftOut;
     private boolean lacksThreads;
 
-    private final ImportState link = new ImportState(
+    private final ImportState state = new ImportState(
             ExportReaderTest.WEST,
             new ExportReader(ExportReaderTest.WEST, ImportQuota.ALL, (service, reason) -> leftOut++),
             () -> failures++,
@@ -61,7 +61,7 @@ class ImportStateTest {
                 }
             },
             ImportState.PACE,
-            link,
+            state,
             this::execute,
             () -> nanos);
 
@@ -169,7 +169,7 @@ class ImportStateTest {
 
         nanos += ImportState.STALE_AFTER.toNanos();
 
-        assertThat(link.age()).isGreaterThanOrEqualTo(ImportState.STALE_AFTER);
+        assertThat(state.age()).isGreaterThanOrEqualTo(ImportState.STALE_AFTER);
         assertThat(instances()).isNull();
     }
 
@@ -182,7 +182,7 @@ class ImportStateTest {
         passSeconds(3);
 
         assertThat(instances()).isNull();
-        assertThat(link.age()).isGreaterThanOrEqualTo(Duration.ofSeconds(3));
+        assertThat(state.age()).isGreaterThanOrEqualTo(Duration.ofSeconds(3));
     }
 
     @Test
@@ -282,7 +282,7 @@ class ImportStateTest {
 
         passSeconds(600);
 
-        assertThat(link.age()).isLessThanOrEqualTo(ImportState.PAUSE);
+        assertThat(state.age()).isLessThanOrEqualTo(ImportState.PAUSE);
         assertThat(failures).isZero();
         assertThat(asked).hasSize(1_200);
     }
@@ -363,12 +363,12 @@ class ImportStateTest {
     }
 
     private List<ProxiedInstance> instances() {
-        ImportState.Listing whole = link.whole("billing-west");
+        ImportState.Listing whole = state.whole("billing-west");
         return whole == null ? null : whole.instances();
     }
 
     private List<String> live() {
-        return link.partial("billing-west").stream()
+        return state.partial("billing-west").stream()
                 .flatMap(one -> one.instances().stream())
                 .map(ProxiedInstance::id)
                 .toList();

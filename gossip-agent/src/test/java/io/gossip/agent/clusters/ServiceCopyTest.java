@@ -180,7 +180,7 @@ class ServiceCopyTest {
 
     @Test
     void sightingsPushTheLongestUnconfirmedInstancesOutOfAFullImport() {
-        for (ImportQuota room : List.of(
+        for (ImportQuota quota : List.of(
                 new ImportQuota(3, 1_000_000),
                 new ImportQuota(1_000, 3 * instance("a").bytes()))) {
             ServiceCopy billing = started();
@@ -195,7 +195,7 @@ class ServiceCopyTest {
                 partial.put(0, List.of(id));
                 after(Duration.ofSeconds(1));
                 stock.follow(List.of(), List.of(), millis);
-                ServiceCopy.fit(List.of(stock, billing), room);
+                ServiceCopy.fit(List.of(stock, billing), quota);
             }
             assertThat(seen()).containsOnlyKeys("b", "c", "d");
             after(Duration.ofSeconds(1));

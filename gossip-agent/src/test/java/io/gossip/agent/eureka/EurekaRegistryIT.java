@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 
-/** Stand-ins in a cluster, on real sockets. */
+/** Eureka registries in a cluster, on real sockets. */
 @Tag("slow")
 class EurekaRegistryIT {
 
@@ -175,7 +175,7 @@ class EurekaRegistryIT {
 
     /** The first agent plays the old server, in a cluster of its own. */
     @Test
-    void clientsOfTheAgentAndOfTheOldServersFindEachOther() throws Exception {
+    void clientsOfTheAgentAndOfTheLegacyServersFindEachOther() throws Exception {
         first.register(json("stays"));
         first.register(json("moves"));
         try (TestAgent refusing = new TestAgent(node("refusing"), Duration.ZERO, "password");
@@ -202,7 +202,7 @@ class EurekaRegistryIT {
     }
 
     @Test
-    void aChangeOfAnInstanceOnTheOldServersFailsIfNoneWorks() throws Exception {
+    void aChangeOfAnInstanceOnTheLegacyServersFailsIfNoneWorks() throws Exception {
         first.register(json("stays"));
         try (TestAgent agent = started(node("agent"), first.url())) {
             first.close();
@@ -216,7 +216,7 @@ class EurekaRegistryIT {
     }
 
     @Test
-    void anInstanceThatAnAgentHasPassedOnDoesNotComeBackFromTheOldServers() throws Exception {
+    void anInstanceThatAnAgentHasPassedOnDoesNotComeBackFromTheLegacyServers() throws Exception {
         try (LegacyEurekaServers servers = new LegacyEurekaServers(List.of(first.url()))) {
             Leases leases = new Leases(() -> "agent", proxied -> {}, System::nanoTime, InstantSource.system());
             new LeaseReplicator(servers, leases)

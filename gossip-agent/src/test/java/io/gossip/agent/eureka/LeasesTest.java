@@ -255,7 +255,7 @@ class LeasesTest {
     }
 
     @Test
-    void aLeaseDoesNotReplaceALaterRegistrationOnTheOldServers() {
+    void aLeaseDoesNotReplaceALaterRegistrationOnTheLegacyServers() {
         a.register(instance("one"));
 
         assertThat(a.hasReplaced(instance("one"))).isTrue();
@@ -264,7 +264,7 @@ class LeasesTest {
     }
 
     @Test
-    void aLeaseWithoutATimeReplacesAnyRegistrationOnTheOldServers() {
+    void aLeaseWithoutATimeReplacesAnyRegistrationOnTheLegacyServers() {
         a.register(InstanceReader.read(json("one").without("lastDirtyTimestamp")));
 
         assertThat(a.hasReplaced(instance("one"))).isTrue();
@@ -316,7 +316,7 @@ class LeasesTest {
 
         assertThatExceptionOfType(RejectedRequestException.class)
                 .isThrownBy(() -> a.register(instance("too-many")))
-                .matches(refusal -> refusal.status() == HttpStatus.INSUFFICIENT_STORAGE);
+                .matches(rejection -> rejection.status() == HttpStatus.INSUFFICIENT_STORAGE);
         assertThat(a.change(KEY, known -> known.withStatus(Status.OUT_OF_SERVICE, Status.OUT_OF_SERVICE)))
                 .isTrue();
         a.cancel(KEY);

@@ -21,7 +21,7 @@ import org.awaitility.core.ConditionFactory;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
-/** A node with a stand-in, on loopback. */
+/** A node with a Eureka registry, on loopback. */
 final class TestAgent implements AutoCloseable {
 
     private static final HttpClient HTTP =
