@@ -1,7 +1,7 @@
 package io.gossip.agent;
 
 import io.gossip.Gossip;
-import io.gossip.agent.clusters.ClusterLinks;
+import io.gossip.agent.clusters.ExportImportConfiguration;
 import io.gossip.spring.boot.internal.OwnPrefix;
 import java.util.List;
 import java.util.Set;
@@ -83,7 +83,7 @@ final class AgentApplication extends SpringApplication {
     static boolean needsWholeApplication(Environment environment) {
         Binder binder = Binder.get(environment);
         return AgentDefaults.hasWebServer(binder)
-                || ClusterLinks.areConfigured(environment)
+                || ExportImportConfiguration.areConfigured(environment)
                 || SWITCHES.stream().anyMatch(name -> AgentProperties.isOn(binder, name))
                 || !Set.of("", "readiness", "none").contains(AgentProperties.text(binder, "gossip.registration.health"))
                 || binder.bind("management.endpoint.health.group", Bindable.mapOf(String.class, Object.class))

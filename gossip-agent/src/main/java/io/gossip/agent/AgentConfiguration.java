@@ -5,5 +5,5 @@ import org.springframework.context.annotation.Import;
 
 /** An agent with a server: a whole Spring Boot application. */
 @SpringBootApplication(proxyBeanMethods = false)
-@Import(Tasks.class)
+@Import(PeriodicTasks.class)
 final class AgentConfiguration {}

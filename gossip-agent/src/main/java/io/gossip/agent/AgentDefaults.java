@@ -1,6 +1,6 @@
 package io.gossip.agent;
 
-import io.gossip.agent.clusters.ClusterLinks;
+import io.gossip.agent.clusters.ExportImportConfiguration;
 import io.gossip.runtime.ConfigurationException;
 import io.gossip.spring.boot.GossipProperties;
 import java.util.HashMap;
@@ -64,14 +64,14 @@ final class AgentDefaults implements ApplicationListener<ApplicationEnvironmentP
     static Optional<String> applyTo(ConfigurableEnvironment environment) {
         AgentProperties agent = AgentProperties.of(environment);
         GossipProperties gossip = GossipProperties.of(Binder.get(environment));
-        Check check = agent.check();
+        SidecarCheck check = agent.check();
         Optional<String> warning = check == null
                 ? Optional.empty()
                 : new ProcessPorts(check, gossip.registration()).overrideInherited(environment);
         // Binding is slow, so it is repeated just if a placeholder may have another value now.
         Map<String, Object> defaults = warning.isEmpty() ? of(environment, agent, gossip) : of(environment);
         environment.getPropertySources().addLast(new MapPropertySource("the agent's defaults", defaults));
-        Check current =
+        SidecarCheck current =
                 warning.isEmpty() ? check : AgentProperties.of(environment).check();
         if (current != null) {
             new ProcessPorts(current, gossip.registration()).checkServers(environment);
@@ -97,7 +97,7 @@ final class AgentDefaults implements ApplicationListener<ApplicationEnvironmentP
         if (port.equals("-1") || (port.isEmpty() && (agent.check() != null || agent.file() != null))) {
             defaults.put(WEB_TYPE, "none");
         }
-        if (ClusterLinks.hasImports(environment)) {
+        if (ExportImportConfiguration.hasImports(environment)) {
             // Spring Boot would take the whole agent out of service when the certificate for one import expires.
             defaults.put("management.health.ssl.enabled", false);
         }
@@ -126,7 +126,7 @@ final class AgentDefaults implements ApplicationListener<ApplicationEnvironmentP
     }
 
     /** The registration describes the checked process, and nothing of the agent's own web server. */
-    private static Map<String, Object> ofSidecar(Check check, GossipProperties.Registration registration) {
+    private static Map<String, Object> ofSidecar(SidecarCheck check, GossipProperties.Registration registration) {
         Map<String, Object> defaults = new HashMap<>();
         defaults.put(REGISTRATION + "initial-status", "OUT_OF_SERVICE");
         defaults.put(REGISTRATION + "port", check.port());

@@ -27,7 +27,7 @@ import org.springframework.core.env.SystemEnvironmentPropertySource;
  * @param file receives the members and services; null for none
  */
 record AgentProperties(
-        @Nullable Check check,
+        @Nullable SidecarCheck check,
         Duration checkInterval,
         Duration checkTimeout,
         @Nullable Path file) {
@@ -86,7 +86,7 @@ record AgentProperties(
         String check = text(binder, CHECK);
         String file = text(binder, FILE);
         return new AgentProperties(
-                check.isEmpty() ? null : Check.parse(check),
+                check.isEmpty() ? null : SidecarCheck.parse(check),
                 duration(binder, CHECK_INTERVAL, Duration.ofSeconds(1)),
                 duration(binder, CHECK_TIMEOUT, Duration.ofSeconds(3)),
                 file.isEmpty() ? null : writable(file));

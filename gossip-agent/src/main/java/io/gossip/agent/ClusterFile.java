@@ -26,8 +26,8 @@ import tools.jackson.core.json.JsonFactory;
  *
  * <p>The file stays when the agent stops. A restarted agent does not overwrite the file until it has found another
  * member, so that readers keep their instances while the seeds are down. There are two exceptions. If the file lists no
- * other member, the agent updates it at once. If the agent has no seed but itself, {@link Tasks} ends the wait once the
- * members have had the time to find the agent.
+ * other member, the agent updates it at once. If the agent has no seed but itself, {@link PeriodicTasks} ends the wait
+ * once the members have had the time to find the agent.
  */
 final class ClusterFile implements Runnable {
 

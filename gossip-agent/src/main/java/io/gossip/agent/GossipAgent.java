@@ -38,9 +38,9 @@ final class GossipAgent {
                         + Objects.requireNonNullElse(
                                 GossipAgent.class.getPackage().getImplementationVersion(), "(not packaged)"));
             case MEMBERS, SERVICES -> {
-                Lookup.logWarningsToStandardError();
+                LookupCommand.logWarningsToStandardError();
                 PrintStream out = new PrintStream(System.out, true, StandardCharsets.UTF_8);
-                System.exit(new Lookup(line, out, System.err).run().code());
+                System.exit(new LookupCommand(line, out, System.err).run().code());
             }
             case RUN -> application().run(args);
         }

@@ -20,6 +20,6 @@ import org.springframework.context.annotation.Import;
     GossipAutoConfiguration.class,
     GossipServiceRegistryAutoConfiguration.class,
     GossipCallsAutoConfiguration.class,
-    Tasks.class
+    PeriodicTasks.class
 })
 final class NodeConfiguration {}

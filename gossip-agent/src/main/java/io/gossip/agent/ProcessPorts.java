@@ -33,10 +33,10 @@ final class ProcessPorts {
     private static final List<String> SERVERS = List.of(SERVER, MANAGEMENT);
     private static final String EUREKA = "gossip.agent.eureka.";
 
-    private final Check check;
+    private final SidecarCheck check;
     private final GossipProperties.Registration registration;
 
-    ProcessPorts(Check check, GossipProperties.Registration registration) {
+    ProcessPorts(SidecarCheck check, GossipProperties.Registration registration) {
         this.check = check;
         this.registration = registration;
     }

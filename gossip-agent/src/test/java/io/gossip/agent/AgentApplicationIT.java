@@ -202,7 +202,7 @@ class AgentApplicationIT {
                             true,
                             "127.0.0.1" + port + ",192.0.2.1" + port,
                             true)
-                    .forEach((seeds, others) -> assertThat(Tasks.hasOtherSeeds(
+                    .forEach((seeds, others) -> assertThat(PeriodicTasks.hasOtherSeeds(
                                     GossipProperties.of(new Binder(
                                             new MapConfigurationPropertySource(Map.of("gossip.seeds", seeds)))),
                                     node))

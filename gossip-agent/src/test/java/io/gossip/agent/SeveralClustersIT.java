@@ -503,7 +503,7 @@ class SeveralClustersIT {
             "--gossip.label=east",
             "--gossip.seeds=" + members.get("east").advertisedAddress()
         };
-        new Lookup(CommandLine.parse(arguments), new PrintStream(out, true, UTF_8), System.err).run();
+        new LookupCommand(CommandLine.parse(arguments), new PrintStream(out, true, UTF_8), System.err).run();
         return out.toString(UTF_8);
     }
 

@@ -81,7 +81,9 @@ final class ExportServer implements SmartLifecycle {
         Export export = new Export(
                 settings, hasSeeds, this::isFetching, () -> node.serf().healthScore() > 0, System::nanoTime);
         running = new Running(
-                web, servlet, new Poller("gossip-export", ClusterLinks.PAUSE, () -> update(export, servlet)));
+                web,
+                servlet,
+                new Poller("gossip-export", ExportImportConfiguration.PAUSE, () -> update(export, servlet)));
     }
 
     /** Without a truststore, Tomcat would accept a client certificate from any public authority. */

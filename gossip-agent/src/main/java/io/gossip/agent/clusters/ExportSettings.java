@@ -42,19 +42,19 @@ record ExportSettings(
 
     /** Null if nothing is exported. */
     static @Nullable ExportSettings of(Binder binder) {
-        List<String> services = Values.services(binder, PREFIX + "services", true);
+        List<String> services = TextProperties.services(binder, PREFIX + "services", true);
         if (services.isEmpty()) {
             return null;
         }
-        String bundle = Values.text(binder, PREFIX + "ssl-bundle");
+        String bundle = TextProperties.text(binder, PREFIX + "ssl-bundle");
         if (bundle.isEmpty()) {
             throw new ConfigurationException(
                     PREFIX + "ssl-bundle",
                     "missing",
                     "the name of an SSL bundle, because services are exported over TLS");
         }
-        String password = Values.password(binder, PREFIX + "password");
-        String accepted = Values.password(binder, PREFIX + "accepted-password");
+        String password = TextProperties.password(binder, PREFIX + "password");
+        String accepted = TextProperties.password(binder, PREFIX + "accepted-password");
         if (password == null && accepted != null) {
             throw new ConfigurationException(
                     PREFIX + "accepted-password", "set", "absent, unless " + PREFIX + "password is set");
@@ -62,8 +62,8 @@ record ExportSettings(
         return new ExportSettings(
                 services,
                 gateways(binder, services),
-                address(Values.text(binder, PREFIX + "address")),
-                port(Values.text(binder, PREFIX + "port")),
+                address(TextProperties.text(binder, PREFIX + "address")),
+                port(TextProperties.text(binder, PREFIX + "port")),
                 bundle,
                 password,
                 accepted);

@@ -15,7 +15,8 @@ record ImportQuota(int instances, int bytes) {
     private static final int SHARE_BESIDE_EUREKA = 5;
 
     static ImportQuota forEach(int imports, Binder binder) {
-        boolean eureka = !Values.text(binder, "gossip.agent.eureka.enabled").matches("(?i)|false|off|no|0");
+        boolean eureka =
+                !TextProperties.text(binder, "gossip.agent.eureka.enabled").matches("(?i)|false|off|no|0");
         int parts = imports * (eureka ? SHARE_BESIDE_EUREKA : 1);
         return new ImportQuota(ALL.instances / parts, ALL.bytes / parts);
     }

@@ -74,7 +74,7 @@ record ImportSettings(
                     PREFIX, "named '" + name + "'", "named with letters, digits and '-', such as us-west");
         }
         String prefix = PREFIX + "." + name + ".";
-        List<String> texts = Values.list(inAnySpelling(binder, name, "urls"), prefix + "urls");
+        List<String> texts = TextProperties.list(inAnySpelling(binder, name, "urls"), prefix + "urls");
         if (texts.stream().anyMatch(text -> text.contains("@"))) {
             throw invalidUrls(prefix, "a URL with a user"); // a comma may have split its password
         }
@@ -82,12 +82,13 @@ record ImportSettings(
         if (urls.isEmpty()) {
             throw invalidUrls(prefix, "missing");
         }
-        List<String> services = Values.services(inAnySpelling(binder, name, "services"), prefix + "services", false);
+        List<String> services =
+                TextProperties.services(inAnySpelling(binder, name, "services"), prefix + "services", false);
         if (services.isEmpty()) {
             throw new ConfigurationException(prefix + "services", "missing", "the names of the services to import");
         }
-        String bundle = Values.text(inAnySpelling(binder, name, "ssl-bundle"), prefix + "ssl-bundle");
-        String password = Values.password(inAnySpelling(binder, name, "password"), prefix + "password");
+        String bundle = TextProperties.text(inAnySpelling(binder, name, "ssl-bundle"), prefix + "ssl-bundle");
+        String password = TextProperties.password(inAnySpelling(binder, name, "password"), prefix + "password");
         return new ImportSettings(name, urls, services, bundle, password);
     }
 

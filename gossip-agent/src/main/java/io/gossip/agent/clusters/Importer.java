@@ -106,8 +106,10 @@ final class Importer implements SmartLifecycle {
 
     @Override
     public void start() {
-        List<Poller> started = new ArrayList<>(List.of(new Poller("gossip-imports", ClusterLinks.PAUSE, this::offer)));
-        imports.forEach(one -> started.add(new Poller("gossip-link", ClusterLinks.PAUSE, one.poller::ask)));
+        List<Poller> started =
+                new ArrayList<>(List.of(new Poller("gossip-imports", ExportImportConfiguration.PAUSE, this::offer)));
+        imports.forEach(
+                one -> started.add(new Poller("gossip-link", ExportImportConfiguration.PAUSE, one.poller::ask)));
         threads = started;
     }
 

@@ -34,7 +34,7 @@ final class EurekaRegistry {
     private final GossipNode node;
     private final LegacyEurekaServers legacyServers;
     private final Leases leases;
-    private final Agents agents;
+    private final LeaseExchange exchange;
     private final FetchedRegistry listing;
     private final Duration warmUp;
     private final LongSupplier nanoTime;
@@ -54,7 +54,7 @@ final class EurekaRegistry {
         this.node = node;
         this.legacyServers = legacyServers;
         this.leases = new Leases(name, offers.cluster()::check, nanoTime, clock);
-        this.agents = new Agents(name, offers, leases);
+        this.exchange = new LeaseExchange(name, offers, leases);
         this.listing = new FetchedRegistry(nanoTime, clock);
         this.warmUp = warmUp;
         this.nanoTime = nanoTime;
@@ -72,14 +72,14 @@ final class EurekaRegistry {
             started = nanoTime.getAsLong();
         }
         hadCompany = node.serf().members().size() > 1;
-        boolean anotherIsComplete = agents.receive();
+        boolean anotherIsComplete = exchange.receive();
         leases.expire();
         legacyServers.forget(leases::hasReplaced);
         if (!complete && (hasWarmedUp() || (anotherIsComplete && legacyServers.haveAnswered() && hasAllMembers()))) {
             complete = true;
             log.info("Answering the fetches of Eureka clients");
         }
-        agents.send(complete);
+        exchange.send(complete);
         update(); // the delta needs the changes that happen while no client asks
     }
 

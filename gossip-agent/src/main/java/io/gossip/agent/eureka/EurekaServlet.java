@@ -121,7 +121,7 @@ final class EurekaServlet extends HttpServlet {
         if (now == null) {
             return HttpStatus.SERVICE_UNAVAILABLE; // clients keep what they have, and try their next URL
         }
-        Optional<Answer> answer = switch (pattern(path)) {
+        Optional<CachedResponse> answer = switch (pattern(path)) {
             case "/apps" -> Optional.of(now.all());
             case "/apps/*" -> path.get(1).equals("delta") ? Optional.of(now.delta()) : now.application(path.get(1));
             case "/apps/*/*" -> now.instance(key(path)::equals);

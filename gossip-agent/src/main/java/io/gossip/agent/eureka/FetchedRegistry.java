@@ -36,8 +36,8 @@ final class FetchedRegistry {
     private final Map<Key, Change> changes = new TreeMap<>();
     private final Map<Key, Change> current = new TreeMap<>();
     private long version;
-    private @Nullable Answer all;
-    private @Nullable Answer delta;
+    private @Nullable CachedResponse all;
+    private @Nullable CachedResponse delta;
 
     FetchedRegistry(LongSupplier nanoTime, InstantSource clock) {
         this.nanoTime = nanoTime;
@@ -77,14 +77,14 @@ final class FetchedRegistry {
         }
     }
 
-    synchronized Answer all() {
+    synchronized CachedResponse all() {
         if (all == null) {
             all = applications(current.values(), current.values());
         }
         return all;
     }
 
-    synchronized Answer delta() {
+    synchronized CachedResponse delta() {
         forgetOldChanges();
         if (delta == null) {
             delta = applications(changes.values(), current.values());
@@ -93,22 +93,22 @@ final class FetchedRegistry {
     }
 
     /** @param field {@link Instance#VIP} or {@link Instance#SECURE_VIP} */
-    synchronized Answer named(String field, String name) {
+    synchronized CachedResponse named(String field, String name) {
         List<Change> found = matching(instance -> instance.names(field).stream().anyMatch(name::equalsIgnoreCase));
         return applications(found, found);
     }
 
-    synchronized Optional<Answer> application(String name) {
+    synchronized Optional<CachedResponse> application(String name) {
         List<Change> found = matching(instance -> instance.key().app().equalsIgnoreCase(name));
         return found.isEmpty()
                 ? Optional.empty()
-                : Optional.of(new Answer("application", format -> application(format, found)));
+                : Optional.of(new CachedResponse("application", format -> application(format, found)));
     }
 
-    synchronized Optional<Answer> instance(Predicate<Key> key) {
+    synchronized Optional<CachedResponse> instance(Predicate<Key> key) {
         return matching(instance -> key.test(instance.key())).stream()
                 .findFirst()
-                .map(found -> new Answer("instance", format -> format.tree(found.instance)));
+                .map(found -> new CachedResponse("instance", format -> format.tree(found.instance)));
     }
 
     private List<Change> matching(Predicate<Instance> test) {
@@ -118,7 +118,7 @@ final class FetchedRegistry {
     }
 
     /** Eureka's hash code is the number of instances in each status. */
-    private Answer applications(Collection<Change> listed, Collection<Change> counted) {
+    private CachedResponse applications(Collection<Change> listed, Collection<Change> counted) {
         ObjectNode head = Format.object()
                 .put("versions__delta", Long.toString(version))
                 .put(
@@ -132,7 +132,7 @@ final class FetchedRegistry {
                                 .collect(joining()));
         Map<String, List<Change>> byApplication = listed.stream()
                 .collect(groupingBy(change -> change.instance.key().app(), TreeMap::new, toList()));
-        return new Answer("applications", format -> {
+        return new CachedResponse("applications", format -> {
             ObjectNode tree = head.deepCopy();
             ArrayNode applications = tree.putArray("application");
             byApplication.values().stream()

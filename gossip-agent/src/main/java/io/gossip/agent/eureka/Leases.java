@@ -48,18 +48,18 @@ final class Leases {
     private static final int TOLERATED_GROWTH = 256;
 
     /** @param since when the client or the holder last confirmed the lease, or when it ended */
-    private record Entry(Lease lease, ProxiedInstance proxied, int bytes, long since, Pace pace) {}
+    private record Entry(Lease lease, ProxiedInstance proxied, int bytes, long since, RenewalHistory history) {}
 
     /**
      * How often a client has renewed here. Some renew less often than they say, and get by because Eureka waits for two leases, and
      * evicts once a minute. So a client gets as long, until it has shown that its lease is enough.
      */
-    private record Pace(int renewals, long longestPause) {
+    private record RenewalHistory(int renewals, long longestPause) {
 
-        static final Pace UNKNOWN = new Pace(0, 0);
+        static final RenewalHistory UNKNOWN = new RenewalHistory(0, 0);
 
-        Pace after(long pause) {
-            return new Pace(Math.min(renewals + 1, 2), Math.max(longestPause, pause));
+        RenewalHistory after(long pause) {
+            return new RenewalHistory(Math.min(renewals + 1, 2), Math.max(longestPause, pause));
         }
 
         /** The first renewal proves nothing, since it may follow the registration at once. */
@@ -161,7 +161,7 @@ final class Leases {
     private Instance prolong(Entry entry) {
         Lease lease = entry.lease;
         if (lease.holder().equals(self.get())) {
-            confirm(entry, entry.pace.after(nanoTime.getAsLong() - entry.since));
+            confirm(entry, entry.history.after(nanoTime.getAsLong() - entry.since));
         } else {
             put(new Lease(lease.instance(), lease.version() + 1, self.get(), State.LASTING));
         }
@@ -216,7 +216,7 @@ final class Leases {
         } else if (mine.lease.lasts()
                 && mine.lease.holder().equals(agent)
                 && theirs.holder().equals(agent)) {
-            confirm(mine, Pace.UNKNOWN);
+            confirm(mine, RenewalHistory.UNKNOWN);
         }
     }
 
@@ -256,22 +256,23 @@ final class Leases {
     }
 
     private boolean isOver(Entry entry, long since) {
-        return nanoTime.getAsLong() - since >= entry.pace.timeoutNanos(entry.lease.instance());
+        return nanoTime.getAsLong() - since >= entry.history.timeoutNanos(entry.lease.instance());
     }
 
     private Instance hold(Instance instance) {
         Entry entry = entries.get(instance.key());
         if (entry != null
                 && entry.lease.equals(new Lease(instance, entry.lease.version(), self.get(), State.LASTING))) {
-            confirm(entry, Pace.UNKNOWN); // it may be a new process
+            confirm(entry, RenewalHistory.UNKNOWN); // it may be a new process
         } else {
             putNext(instance, self.get(), State.LASTING);
         }
         return instance;
     }
 
-    private void confirm(Entry entry, Pace pace) {
-        entries.put(entry.lease.key(), new Entry(entry.lease, entry.proxied, entry.bytes, nanoTime.getAsLong(), pace));
+    private void confirm(Entry entry, RenewalHistory history) {
+        entries.put(
+                entry.lease.key(), new Entry(entry.lease, entry.proxied, entry.bytes, nanoTime.getAsLong(), history));
     }
 
     /** The clock orders the changes that agents make before they hear of each other's. */
@@ -283,7 +284,8 @@ final class Leases {
 
     private void put(Lease lease) {
         ProxiedInstance proxied = lease.toProxied();
-        entries.put(lease.key(), new Entry(lease, proxied, proxied.bytes(), nanoTime.getAsLong(), Pace.UNKNOWN));
+        entries.put(
+                lease.key(), new Entry(lease, proxied, proxied.bytes(), nanoTime.getAsLong(), RenewalHistory.UNKNOWN));
         snapshot = null;
     }
 

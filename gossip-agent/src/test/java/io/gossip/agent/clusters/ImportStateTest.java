@@ -307,7 +307,7 @@ class ImportStateTest {
         passSeconds(1);
 
         for (int i = 0; i < 200; i++) {
-            nanos += ClusterLinks.PAUSE.toNanos() / 2;
+            nanos += ExportImportConfiguration.PAUSE.toNanos() / 2;
             assertThat(instances()).hasSize(1);
             tick();
         }
@@ -359,7 +359,7 @@ class ImportStateTest {
         while (!tasks.isEmpty()) {
             tasks.remove().run();
         }
-        nanos += ClusterLinks.PAUSE.toNanos();
+        nanos += ExportImportConfiguration.PAUSE.toNanos();
     }
 
     private List<ProxiedInstance> instances() {

@@ -20,7 +20,7 @@ class FetchedRegistryTest {
         listing.update(Stream.of(instances).collect(toMap(Instance::key, instance -> instance)));
     }
 
-    private static JsonNode read(Answer answer) {
+    private static JsonNode read(CachedResponse answer) {
         return InstanceReader.parse(answer.bytes(Format.JSON, false)).path("applications");
     }
 

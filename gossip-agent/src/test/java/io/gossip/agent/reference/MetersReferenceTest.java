@@ -108,9 +108,9 @@ class MetersReferenceTest {
         ((MeterBinder) Code.call(new GossipMetricsAutoConfiguration(), "gossipEmergencyGauge", emergency))
                 .bindTo(registry);
 
-        Object links = Code.create("agent.clusters.ClusterLinks");
-        Code.call(links, "exportServer", null, null, registry, environment);
-        Code.call(links, "importer", null, null, null, registry, environment);
+        Object configuration = Code.create("agent.clusters.ExportImportConfiguration");
+        Code.call(configuration, "exportServer", null, null, registry, environment);
+        Code.call(configuration, "importer", null, null, null, registry, environment);
 
         return registry.getMeters().stream().map(Meter::getId).collect(Collectors.groupingBy(Meter.Id::getName));
     }

@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-class SidecarTest {
+class SidecarMonitorTest {
 
     @Test
     void theStatusIsSetWhenTheResultChanges() {
@@ -17,7 +17,7 @@ class SidecarTest {
                 .map(Optional::ofNullable)
                 .iterator();
         List<String> statuses = new ArrayList<>();
-        Sidecar sidecar = new Sidecar("check", results::next, statuses::add);
+        SidecarMonitor sidecar = new SidecarMonitor("check", results::next, statuses::add);
 
         while (results.hasNext()) {
             sidecar.run();

@@ -17,7 +17,7 @@ import org.springframework.core.env.SystemEnvironmentPropertySource;
 import org.springframework.mock.env.MockEnvironment;
 
 /** The properties of exports and imports. */
-class ClusterLinksTest {
+class ExportImportConfigurationTest {
 
     private final MockEnvironment environment = new MockEnvironment();
 
@@ -27,7 +27,7 @@ class ClusterLinksTest {
         variables(Map.of(
                 "GOSSIP_AGENT_IMPORTS_SERVICE_HOST", "10.0.0.1", "GOSSIP_AGENT_EXPORT_SERVICE_HOST", "10.0.0.1"));
 
-        assertThat(ClusterLinks.areConfigured(environment)).isFalse();
+        assertThat(ExportImportConfiguration.areConfigured(environment)).isFalse();
     }
 
     @ParameterizedTest
@@ -163,7 +163,7 @@ class ClusterLinksTest {
                 + setting);
 
         assertThatExceptionOfType(ConfigurationException.class)
-                .isThrownBy(() -> ClusterLinks.areConfigured(environment))
+                .isThrownBy(() -> ExportImportConfiguration.areConfigured(environment))
                 .withMessageContaining("gossip.agent." + property)
                 .withMessageNotContaining("secret");
     }

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 @Timeout(30)
-class CheckIT {
+class SidecarCheckIT {
 
     private static final InetSocketAddress ANY_PORT = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
 
@@ -75,7 +75,7 @@ class CheckIT {
             String address = "://127.0.0.1:" + hanging.getLocalPort();
 
             assertThat(run("tcp" + address)).isEmpty();
-            assertThat(Check.parse("http" + address).run(Duration.ofMillis(100)))
+            assertThat(SidecarCheck.parse("http" + address).run(Duration.ofMillis(100)))
                     .contains("no answer within 100 ms");
         }
     }
@@ -92,6 +92,6 @@ class CheckIT {
     }
 
     private static Optional<String> run(String check) {
-        return Check.parse(check).run(Duration.ofSeconds(10));
+        return SidecarCheck.parse(check).run(Duration.ofSeconds(10));
     }
 }

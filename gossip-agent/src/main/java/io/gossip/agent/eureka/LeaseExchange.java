@@ -13,7 +13,7 @@ import java.util.function.Supplier;
 import org.slf4j.LoggerFactory;
 
 /** Exchanges leases with the other agents, through the list that each offers to all members. Not thread-safe. */
-final class Agents {
+final class LeaseExchange {
 
     private static final String AGENT = "gossip-agent";
 
@@ -24,10 +24,10 @@ final class Agents {
     private final Supplier<String> self;
     private final Offers offers;
     private final Leases leases;
-    private final RateLimitedLog warnings = new RateLimitedLog(LoggerFactory.getLogger(Agents.class));
+    private final RateLimitedLog warnings = new RateLimitedLog(LoggerFactory.getLogger(LeaseExchange.class));
     private Map<ProxiedInstance, Optional<Lease>> decoded = Map.of();
 
-    Agents(Supplier<String> self, Offers offers, Leases leases) {
+    LeaseExchange(Supplier<String> self, Offers offers, Leases leases) {
         this.self = self;
         this.offers = offers;
         this.leases = leases;

@@ -9,9 +9,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Offers a process while its check passes. The starter has registered it as out of service. */
-final class Sidecar implements Runnable {
+final class SidecarMonitor implements Runnable {
 
-    private static final Logger log = LoggerFactory.getLogger(Sidecar.class);
+    private static final Logger log = LoggerFactory.getLogger(SidecarMonitor.class);
 
     private final String name;
     private final Supplier<Optional<String>> check;
@@ -27,7 +27,7 @@ final class Sidecar implements Runnable {
      * @param check returns the problem, if there is one
      * @param status of the registered service
      */
-    Sidecar(String name, Supplier<Optional<String>> check, ServiceStatus status) {
+    SidecarMonitor(String name, Supplier<Optional<String>> check, ServiceStatus status) {
         this.name = name;
         this.check = check;
         this.status = status;

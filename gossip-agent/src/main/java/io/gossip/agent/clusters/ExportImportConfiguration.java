@@ -14,7 +14,7 @@ import org.springframework.core.env.Environment;
 
 /** Creates the exporter and the importer, if the properties ask for them. */
 @Configuration(proxyBeanMethods = false)
-public final class ClusterLinks {
+public final class ExportImportConfiguration {
 
     /**
      * Between two looks for a change. It is short enough not to be noticed beside a link between regions, and a burst of changes
@@ -37,7 +37,7 @@ public final class ClusterLinks {
     ExportServer exportServer(GossipNode node, SslBundles bundles, MeterRegistry meters, Environment environment) {
         Binder binder = Binder.get(environment);
         ExportSettings settings = ExportSettings.of(binder);
-        boolean hasSeeds = !Values.list(binder, "gossip.seeds").isEmpty();
+        boolean hasSeeds = !TextProperties.list(binder, "gossip.seeds").isEmpty();
         return settings == null ? null : new ExportServer(node, settings, hasSeeds, bundles, meters);
     }
 

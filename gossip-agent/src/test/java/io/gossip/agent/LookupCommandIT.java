@@ -25,7 +25,7 @@ import org.springframework.boot.test.system.OutputCaptureExtension;
 import tools.jackson.databind.json.JsonMapper;
 
 /** The commands, against a node with a label and a key. */
-class LookupIT {
+class LookupCommandIT {
 
     private static final String KEY = "MDEyMzQ1Njc4OWFiY2RlZg==";
 
@@ -183,7 +183,7 @@ class LookupIT {
     private static Result execute(String... arguments) throws Exception {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         ByteArrayOutputStream err = new ByteArrayOutputStream();
-        ExitStatus status = new Lookup(
+        ExitStatus status = new LookupCommand(
                         CommandLine.parse(arguments),
                         new PrintStream(out, true, StandardCharsets.UTF_8),
                         new PrintStream(err, true, StandardCharsets.UTF_8))

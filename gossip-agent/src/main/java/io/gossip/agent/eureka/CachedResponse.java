@@ -7,14 +7,14 @@ import java.util.function.Function;
 import tools.jackson.databind.JsonNode;
 
 /** A document that is written and compressed once for each format that a client asks for. Thread-safe. */
-final class Answer {
+final class CachedResponse {
 
     private final String root;
     private final Function<Format, JsonNode> tree;
     private final Map<Format, byte[]> plain = new ConcurrentHashMap<>();
     private final Map<Format, byte[]> compressed = new ConcurrentHashMap<>();
 
-    Answer(String root, Function<Format, JsonNode> tree) {
+    CachedResponse(String root, Function<Format, JsonNode> tree) {
         this.root = root;
         this.tree = tree;
     }

@@ -28,7 +28,7 @@ import java.util.regex.Pattern;
  * @param host a name or an IP address, without brackets
  * @param port that of the URI, or the default of its scheme
  */
-record Check(URI uri, String host, int port) {
+record SidecarCheck(URI uri, String host, int port) {
 
     /** {@link URI} finds no host in the names of containers that have an underscore. */
     private static final Pattern FORM =
@@ -37,7 +37,7 @@ record Check(URI uri, String host, int port) {
     /** A connection to the wildcard address reaches this machine. */
     private static final Pattern WILDCARD = Pattern.compile("[0:]+|0\\.0\\.0\\.0");
 
-    static Check parse(String text) {
+    static SidecarCheck parse(String text) {
         Matcher parts = FORM.matcher(text);
         if (!parts.matches()) {
             throw invalid(text);
@@ -52,7 +52,7 @@ record Check(URI uri, String host, int port) {
             throw invalid(text);
         }
         try {
-            return new Check(new URI(text), parts.group(2) != null ? parts.group(2) : parts.group(3), port);
+            return new SidecarCheck(new URI(text), parts.group(2) != null ? parts.group(2) : parts.group(3), port);
         } catch (URISyntaxException e) {
             throw invalid(text);
         }

@@ -15,9 +15,9 @@ import org.springframework.boot.context.properties.bind.Binder;
  * Reads the properties of exports and imports as text, because Spring Boot prints a value that it fails to convert, and that
  * may be a misplaced password. Blanks and quotes around a value do not matter.
  */
-final class Values {
+final class TextProperties {
 
-    private Values() {}
+    private TextProperties() {}
 
     static String text(Binder binder, String property) {
         return Http.unquoted(binder.bind(property, String.class).orElse(""));

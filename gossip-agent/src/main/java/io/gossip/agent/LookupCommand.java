@@ -29,14 +29,14 @@ import org.springframework.core.io.support.SpringFactoriesLoader;
 import org.springframework.core.io.support.SpringFactoriesLoader.ArgumentResolver;
 
 /** The commands {@code members} and {@code services}. To be quick, they start neither a node nor an application context. */
-final class Lookup {
+final class LookupCommand {
 
     private final CommandLine line;
     private final PrintStream out;
     private final PrintStream err;
     private final StandardEnvironment environment = new StandardEnvironment();
 
-    Lookup(CommandLine line, PrintStream out, PrintStream err) {
+    LookupCommand(CommandLine line, PrintStream out, PrintStream err) {
         this.line = line;
         this.out = out;
         this.err = err;

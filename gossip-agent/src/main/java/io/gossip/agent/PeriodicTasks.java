@@ -21,9 +21,9 @@ import org.springframework.context.event.ContextClosedEvent;
 import org.springframework.context.event.EventListener;
 
 /** The work that the properties ask for: the check of a sidecar, and the file. */
-final class Tasks {
+final class PeriodicTasks {
 
-    private static final Logger log = LoggerFactory.getLogger(Tasks.class);
+    private static final Logger log = LoggerFactory.getLogger(PeriodicTasks.class);
 
     /** Looking costs next to nothing, and a burst of changes then causes few writes. */
     private static final Duration FILE_INTERVAL = Duration.ofMillis(100);
@@ -40,11 +40,12 @@ final class Tasks {
         AgentProperties properties = AgentProperties.of(context.getEnvironment());
         GossipNode node = context.getBean(GossipNode.class);
         GossipProperties gossip = context.getBean(GossipProperties.class);
-        Check check = properties.check();
+        SidecarCheck check = properties.check();
         if (check != null) {
             new ProcessPorts(check, gossip.registration()).checkNode(node.localAddress());
             ServiceStatus status = context.getBean(ServiceStatus.class);
-            Sidecar sidecar = new Sidecar(check.toString(), () -> check.run(properties.checkTimeout()), status);
+            SidecarMonitor sidecar =
+                    new SidecarMonitor(check.toString(), () -> check.run(properties.checkTimeout()), status);
             pollers.add(new Poller("gossip-check", properties.checkInterval(), sidecar));
         }
         Path file = properties.file();
