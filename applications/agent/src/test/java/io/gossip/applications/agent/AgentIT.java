@@ -186,7 +186,7 @@ class AgentIT {
 
     /** Returns its URL. */
     private String startPrometheus(String targets) throws IOException {
-        Files.writeString(folder.resolve("prometheus.yml"), """
+        return programs.prometheus("""
                 scrape_configs:
                   - job_name: gossip
                     scrape_interval: 2s
@@ -197,13 +197,6 @@ class AgentIT {
                       - source_labels: [__meta_gossip_metadata_team_name]
                         target_label: team
                 """.replace("TARGETS", targets));
-        Program prometheus = programs.start(
-                "prometheus",
-                "--config.file=prometheus.yml",
-                "--storage.tsdb.path=data",
-                "--web.listen-address=127.0.0.1:0");
-        prometheus.logged("(Server is ready)");
-        return "http://" + prometheus.logged("msg=\"Listening on\" address=(\\S+)");
     }
 
     private List<String> services(String prometheus, String query) {

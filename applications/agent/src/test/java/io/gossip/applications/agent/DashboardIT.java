@@ -7,12 +7,10 @@ import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.gossip.GossipNode;
-import io.gossip.applications.agent.Programs.Program;
 import io.micrometer.observation.ObservationRegistry;
 import java.io.IOException;
 import java.net.URI;
 import java.net.URLEncoder;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.concurrent.Executors;
@@ -79,7 +77,7 @@ class DashboardIT {
                                             .contains("shop"));
             var toBilling = timer.scheduleAtFixedRate(call(shop, "http://billing/flaky"), 0, 50, TimeUnit.MILLISECONDS);
             var toShop = timer.scheduleAtFixedRate(call(billing, "http://shop/well"), 0, 200, TimeUnit.MILLISECONDS);
-            String prometheus = startPrometheus(programs, folder, shop);
+            String prometheus = startPrometheus(programs, shop);
 
             await().atMost(Programs.TIMEOUT).untilAsserted(() -> {
                 Map<String, Double> rates = query(prometheus, 0);
@@ -114,24 +112,15 @@ class DashboardIT {
     }
 
     /** Returns its URL. */
-    private static String startPrometheus(Programs programs, Path folder, ConfigurableApplicationContext member)
-            throws IOException {
-        Files.writeString(folder.resolve("prometheus.yml"), """
+    private static String startPrometheus(Programs programs, ConfigurableApplicationContext member) throws IOException {
+        return programs.prometheus("""
                 scrape_configs:
                   - job_name: gossip
                     scrape_interval: 1s
                     http_sd_configs:
                       - url: http://127.0.0.1:%s/actuator/gossiptargets
                         refresh_interval: 1s
-                """.formatted(
-                        member.getEnvironment().getProperty("local.server.port")));
-        Program prometheus = programs.start(
-                "prometheus",
-                "--config.file=prometheus.yml",
-                "--storage.tsdb.path=data",
-                "--web.listen-address=127.0.0.1:0");
-        prometheus.logged("(Server is ready)");
-        return "http://" + prometheus.logged("msg=\"Listening on\" address=(\\S+)");
+                """.formatted(member.getEnvironment().getProperty("local.server.port")));
     }
 
     /** Runs one of the panel's queries, with the values that Grafana would insert. */

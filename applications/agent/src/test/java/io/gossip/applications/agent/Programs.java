@@ -71,6 +71,18 @@ final class Programs implements AutoCloseable {
         return start(command.toArray(String[]::new));
     }
 
+    /** Returns its URL when it is ready. */
+    String prometheus(String configuration) throws IOException {
+        Files.writeString(folder.resolve("prometheus.yml"), configuration);
+        Program prometheus = start(
+                "prometheus",
+                "--config.file=prometheus.yml",
+                "--storage.tsdb.path=data",
+                "--web.listen-address=127.0.0.1:0");
+        prometheus.logged("(Server is ready)");
+        return "http://" + prometheus.logged("msg=\"Listening on\" address=(\\S+)");
+    }
+
     Program start(String... command) throws IOException {
         Path out = folder.resolve(started.size() + ".out");
         Path err = folder.resolve(started.size() + ".err");
