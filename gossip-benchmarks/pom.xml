@@ -11,7 +11,7 @@
     <artifactId>gossip-benchmarks</artifactId>
 
     <name>Gossip benchmarks</name>
-    <description>JMH benchmarks: java -jar gossip-benchmarks/target/benchmarks.jar</description>
+    <description>The programs behind docs/benchmarks.md.</description>
 
     <properties>
         <maven.deploy.skip>true</maven.deploy.skip>
@@ -20,6 +20,7 @@
         <snappy-java.version>1.1.10.12</snappy-java.version>
         <brotli4j.version>1.24.0</brotli4j.version>
         <hash4j.version>0.31.0</hash4j.version>
+        <jgroups.version>5.5.7.Final</jgroups.version>
     </properties>
 
     <dependencies>
@@ -28,35 +29,16 @@
             <groupId>io.gossip</groupId>
             <artifactId>gossip-core</artifactId>
         </dependency>
-        <!-- What is measured: how fast whole clusters are simulated, without command line and report. -->
-        <dependency>
-            <groupId>io.gossip</groupId>
-            <artifactId>gossip-simulator</artifactId>
-            <exclusions>
-                <exclusion>
-                    <groupId>*</groupId>
-                    <artifactId>*</artifactId>
-                </exclusion>
-            </exclusions>
-        </dependency>
-        <!-- What is measured: looking up instances through Spring. -->
+        <!-- What is measured: counting calls for the cluster page. -->
         <dependency>
             <groupId>io.gossip</groupId>
             <artifactId>gossip-spring-boot-autoconfigure</artifactId>
         </dependency>
-        <!-- DiscoveryClient, the interface looked up through; optional for the auto-configuration. -->
+        <!-- What is measured beside Gossip. -->
         <dependency>
-            <groupId>org.springframework.cloud</groupId>
-            <artifactId>spring-cloud-commons</artifactId>
-        </dependency>
-        <!-- The types with which an instance is chosen; optional for the auto-configuration. -->
-        <dependency>
-            <groupId>org.springframework.cloud</groupId>
-            <artifactId>spring-cloud-loadbalancer</artifactId>
-        </dependency>
-        <dependency>
-            <groupId>org.springframework</groupId>
-            <artifactId>spring-web</artifactId>
+            <groupId>org.jgroups</groupId>
+            <artifactId>jgroups</artifactId>
+            <version>${jgroups.version}</version>
         </dependency>
         <!-- Logs nowhere: what is measured is not the log. -->
         <dependency>
@@ -127,20 +109,20 @@
 
     <build>
         <plugins>
-            <!-- Also what is no module: the adapters to other libraries. -->
+            <!-- Also the shared helpers, and the projects that are no modules. -->
             <plugin>
                 <groupId>com.diffplug.spotless</groupId>
                 <artifactId>spotless-maven-plugin</artifactId>
                 <configuration>
                     <java>
                         <includes combine.children="append">
-                            <include>others/*/src/*/java/**/*.java</include>
+                            <include>*/src/*/java/**/*.java</include>
                         </includes>
                     </java>
                     <formats>
                         <format>
                             <includes combine.children="append">
-                                <include>others/**/pom.xml</include>
+                                <include>*/pom.xml</include>
                             </includes>
                         </format>
                     </formats>
@@ -162,6 +144,17 @@
                         </path>
                     </annotationProcessorPaths>
                 </configuration>
+                <executions>
+                    <execution>
+                        <id>default-compile</id>
+                        <configuration>
+                            <compileSourceRoots>
+                                <root>${project.build.sourceDirectory}</root>
+                                <root>${project.basedir}/common/src/main/java</root>
+                            </compileSourceRoots>
+                        </configuration>
+                    </execution>
+                </executions>
             </plugin>
             <plugin>
                 <artifactId>maven-shade-plugin</artifactId>
@@ -199,6 +192,7 @@
                                         <exclude>META-INF/MANIFEST.MF</exclude>
                                         <exclude>**/module-info.class</exclude>
                                         <!-- Each jar has its own; no benchmark reads them. -->
+                                        <exclude>LICENSE</exclude>
                                         <exclude>META-INF/LICENSE*</exclude>
                                         <exclude>META-INF/NOTICE*</exclude>
                                         <exclude>META-INF/license*</exclude>

@@ -1,3 +1,4 @@
+import io.gossip.benchmarks.common.Child;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -49,7 +50,7 @@ public final class BadLink {
                 new Import("frozen", 3, "frozen"),
                 new Import("slow", 4, "1000"),
                 new Import("slower", 5, "2500"));
-        Child link = Child.link();
+        Child link = Side.link();
         Child callers = start(imports);
         Thread.sleep(15_000);
         long began = System.currentTimeMillis();

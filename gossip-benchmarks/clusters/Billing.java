@@ -1,3 +1,4 @@
+import io.gossip.benchmarks.common.Child;
 import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;

@@ -1,5 +1,7 @@
 import io.gossip.Gossip;
 import io.gossip.GossipNode;
+import io.gossip.benchmarks.common.Child;
+import io.gossip.benchmarks.common.Processes;
 import io.gossip.discovery.Catalog;
 import io.gossip.discovery.internal.ProxiedInstance;
 import io.gossip.discovery.internal.ProxiedInstances;
@@ -27,7 +29,7 @@ public final class BusyAgent {
 
     /** The arguments are the duration in seconds, and the number of {@link Laptops} that ask the first agent too. */
     public static void main(String[] args) throws Exception {
-        Child.link();
+        Side.link();
         new BusyAgent().run(Integer.parseInt(args[0]), args[1]);
         System.exit(0);
     }
@@ -38,9 +40,9 @@ public final class BusyAgent {
             imports.addAll(Side.imports("c" + i, "billing", Side.WEST.address + ":" + (OtherClusters.FIRST_PORT + i)));
             followers.add(new Deployment.Follower());
         }
-        Process agent = Side.EAST.agent(0, true, imports).process;
+        Process agent = Side.EAST.agent(0, true, imports).process();
         Side.EAST.agent(1, false, imports);
-        Child.await("the agents have joined", 500, () -> member.serf().members().size() == 3);
+        Await.until("the agents have joined", 500, () -> member.serf().members().size() == 3);
         Child others = Side.WEST.java("others", OtherClusters.class, List.of());
         deploy(WARM_UP_SECONDS);
 
@@ -53,8 +55,7 @@ public final class BusyAgent {
             measure(callers + " laptops are connected", seconds, agent, others);
             Samples.print("| their downloads | %s |", laptops.ask(""));
         }
-        String status = Files.readString(Path.of("/proc/" + agent.pid() + "/status"));
-        Samples.print("| most resident memory | %d MiB |", number("VmHWM:\\s+(\\d+)", status) / 1024);
+        Samples.print("| most resident memory | %d MiB |", Processes.memoryBytes(agent.pid(), "VmHWM") >> 20);
         jcmd(agent, "GC.run");
         Samples.print("| heap after a collection | %d MiB |", number("tenured.*used (\\d+)K", jcmd(agent, "GC.heap_info")) / 1024);
     }
@@ -97,7 +98,7 @@ public final class BusyAgent {
     }
 
     private static String jcmd(Process jvm, String command) throws Exception {
-        String jcmd = Path.of(System.getProperty("java.home"), "bin", "jcmd").toString();
+        String jcmd = Processes.jdkTool("jcmd");
         return new String(new ProcessBuilder(jcmd, "" + jvm.pid(), command).start().getInputStream().readAllBytes());
     }
 

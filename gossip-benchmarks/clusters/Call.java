@@ -1,3 +1,4 @@
+import io.gossip.benchmarks.common.Child;
 import java.io.IOException;
 import java.util.List;
 import java.util.stream.Stream;

@@ -1,3 +1,4 @@
+import io.gossip.benchmarks.common.Child;
 import java.io.PrintStream;
 import java.net.http.HttpClient;
 import java.time.Duration;
@@ -80,7 +81,7 @@ public class Callers {
             case "await" -> {
                 for (ApplicationContext application : applications.values()) {
                     DiscoveryClient discovery = application.getBean(DiscoveryClient.class);
-                    Child.await(String.join(" ", words), 2, () -> discovery.getInstances(words[1]).size() == Integer.parseInt(words[2]));
+                    Await.until(String.join(" ", words), 2, () -> discovery.getInstances(words[1]).size() == Integer.parseInt(words[2]));
                 }
             }
             default -> throw new IllegalArgumentException(words[0]);

@@ -1,3 +1,5 @@
+import io.gossip.benchmarks.common.Child;
+import io.gossip.benchmarks.common.Processes;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -44,7 +46,7 @@ public final class Failover {
     }
 
     private void start() throws Exception {
-        Child.link();
+        Side.link();
         for (int i = 0; i < 2; i++) {
             Side.WEST.agent(i, false, List.of());
             Side.EAST.agent(i, false, Side.imports("west", "billing,search", "10.0.2.1:7990", "10.0.2.1:7991"));
@@ -77,7 +79,7 @@ public final class Failover {
             }
             Thread.sleep(300 + random.nextInt(500));
         }
-        search.process.destroy();
+        search.process().destroy();
         Samples.print("All callers know of a join after %s, and of a leave after %s%n", delays[0].seconds(), delays[1].seconds());
     }
 
@@ -102,7 +104,7 @@ public final class Failover {
     private void fault(boolean kill) throws Exception {
         awaitAllAnsweredBy(Side.EAST);
         Thread.sleep(3_000 + random.nextInt(10_000)); // any phase of the health checks
-        long fault = Child.signal(kill ? "KILL" : "STOP", local);
+        long fault = signalLocalInstances(kill ? "KILL" : "STOP");
         Thread.sleep(2_000);
         awaitAllAnsweredBy(Side.WEST);
         Thread.sleep(random.nextInt(5_000));
@@ -115,7 +117,7 @@ public final class Failover {
                 local.set(i, Side.EAST.instance(i));
             }
         } else {
-            mended = Child.signal("CONT", local);
+            mended = signalLocalInstances("CONT");
         }
         awaitAllAnsweredBy(Side.EAST);
         List<Call> all = calls(fault - 1_000);
@@ -141,7 +143,7 @@ public final class Failover {
     }
 
     private void awaitAllAnsweredBy(Side side) throws Exception {
-        Child.await("the " + side + " answers all calls", 500, () -> {
+        Await.until("the " + side + " answers all calls", 500, () -> {
             List<Call> recent = calls(System.currentTimeMillis() - 2_000);
             return recent.stream().allMatch(call -> call.answeredBy(side))
                     && recent.stream().map(Call::caller).distinct().count() == CALLERS.size();
@@ -152,5 +154,9 @@ public final class Failover {
         List<Call> calls = new ArrayList<>(Call.since(since, gossip));
         calls.addAll(Call.since(since, consul));
         return calls;
+    }
+
+    private long signalLocalInstances(String signal) throws Exception {
+        return Processes.signal(signal, local.stream().map(Child::process).toList());
     }
 }

@@ -1,3 +1,4 @@
+import io.gossip.benchmarks.common.Child;
 import io.gossip.spring.boot.internal.export.ExportClient;
 import io.gossip.spring.boot.internal.export.Exporters;
 import java.io.IOException;

@@ -1,6 +1,7 @@
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsServer;
+import io.gossip.benchmarks.common.Child;
 import io.gossip.discovery.internal.ProxiedInstance;
 import java.io.ByteArrayOutputStream;
 import java.io.File;

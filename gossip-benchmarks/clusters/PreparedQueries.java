@@ -43,7 +43,7 @@ public class PreparedQueries implements DiscoveryClient {
             String query = """
                     {"Name": "%1$s", "Service": {"Service": "%1$s", "OnlyPassing": true, "Failover": {"Datacenters": ["west"]}}}
                     """.formatted(name);
-            Child.await("Consul has the query", 500, () -> {
+            Await.until("Consul has the query", 500, () -> {
                 try {
                     RestClient consul = RestClient.create(API);
                     return consul.get().uri("health/service/{name}?dc=west&passing", name).retrieve().body(List.class).size() == instances

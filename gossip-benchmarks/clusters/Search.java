@@ -1,5 +1,6 @@
 import io.gossip.Gossip;
 import io.gossip.GossipNode;
+import io.gossip.benchmarks.common.Child;
 import java.io.PrintStream;
 import java.util.Map;
 import java.util.Scanner;

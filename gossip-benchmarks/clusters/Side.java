@@ -1,5 +1,7 @@
+import io.gossip.benchmarks.common.Child;
+import io.gossip.benchmarks.common.Processes;
+import java.io.File;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
@@ -9,7 +11,7 @@ enum Side {
     EAST("10.0.1.1"),
     WEST("10.0.2.1");
 
-    private static final String JAVA = Path.of(System.getProperty("java.home"), "bin", "java").toString();
+    private static final String JAVA = Processes.jdkTool("java");
 
     /** As in deploy/gossip-agent.service. */
     private static final List<String> AGENT = List.of(JAVA, "-Xmx256m", "-XX:+UseSerialGC", "-jar", "gossip-agent.jar");
@@ -99,6 +101,24 @@ enum Side {
     Child run(String name, List<String> command) throws IOException {
         List<String> all = new ArrayList<>(List.of("ip", "netns", "exec", System.getenv(name())));
         all.addAll(command);
-        return new Child(this + "-" + name, all);
+        return start(this + "-" + name, all);
+    }
+
+    /** Starts the program that delays the packets between the sides. */
+    static Child link() throws IOException {
+        Child link = start("link", List.of("python3", "link.py"));
+        link.read();
+        return link;
+    }
+
+    /** The programs of this folder answer on their standard output. That of other programs goes to the log. */
+    private static Child start(String name, List<String> command) throws IOException {
+        boolean answers = command.contains("-cp") || command.contains("link.py");
+        var log = ProcessBuilder.Redirect.appendTo(new File(name + ".log"));
+        Process process = new ProcessBuilder(command)
+                .redirectError(log)
+                .redirectOutput(answers ? ProcessBuilder.Redirect.PIPE : log)
+                .start();
+        return new Child(name, process);
     }
 }

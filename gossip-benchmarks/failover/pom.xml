@@ -46,6 +46,15 @@
     <build>
         <plugins>
             <plugin>
+                <artifactId>maven-compiler-plugin</artifactId>
+                <configuration>
+                    <compileSourceRoots>
+                        <root>${project.build.sourceDirectory}</root>
+                        <root>${project.basedir}/../common/src/main/java</root>
+                    </compileSourceRoots>
+                </configuration>
+            </plugin>
+            <plugin>
                 <artifactId>maven-dependency-plugin</artifactId>
                 <executions>
                     <execution>

@@ -1,7 +1,8 @@
 package main
 
 import (
-	"slices"
+	"fmt"
+	"math/rand/v2"
 	"sync"
 	"sync/atomic"
 	"time"
@@ -10,6 +11,7 @@ import (
 const (
 	never     = -1.0 // it did not happen within the limit
 	joinLimit = 180 * time.Second
+	timeout   = 10 * time.Second // for a measured join or event
 )
 
 var lastPort atomic.Int64
@@ -17,14 +19,15 @@ var lastPort atomic.Int64
 // freePort gives a port nobody else in this process was given.
 func freePort() int { return 20_000 + int(lastPort.Add(1)) }
 
-// cluster is the nodes of one cluster, joined all at once through the first of them.
+// cluster is the nodes of one cluster, joined through the first of them.
 type cluster struct {
-	nodes       []node
+	nodes       []*node
 	joinSeconds float64
 }
 
-func startCluster(size int) *cluster {
-	c := &cluster{nodes: make([]node, size), joinSeconds: never}
+// startAtOnce starts one node, then all others at once, and waits until each knows all.
+func startAtOnce(size int, limit time.Duration) *cluster {
+	c := &cluster{nodes: make([]*node, size), joinSeconds: never}
 	seed := freePort()
 	first, err := create(seed)
 	must(err)
@@ -38,7 +41,7 @@ func startCluster(size int) *cluster {
 	joining.Wait()
 	if size == 1 {
 		c.joinSeconds = 0
-	} else if await(joinLimit, func() bool { return c.complete(size) }) {
+	} else if await(limit-time.Since(start), func() bool { return c.complete(size) }) {
 		c.joinSeconds = c.last(start, lastUp)
 	}
 	return c
@@ -46,14 +49,13 @@ func startCluster(size int) *cluster {
 
 // startInTurn starts the nodes one after another. One that gossip has missed joins again, instead of waiting for its push/pull.
 func startInTurn(size int) *cluster {
-	c, start := startCluster(1), time.Now()
+	c, start := startAtOnce(1, timeout), time.Now()
 	for len(c.nodes) < size {
 		c.nodes = append(c.nodes, startJoined(freePort(), c.seed()))
 	}
 	for !await(2*time.Second, func() bool { return c.complete(size) }) {
 		if time.Since(start) > joinLimit {
-			c.joinSeconds = never
-			return c
+			must(fmt.Errorf("%d nodes have not found each other in %v", size, joinLimit))
 		}
 		for _, n := range c.nodes[1:] {
 			if n.view().size() < size {
@@ -61,7 +63,6 @@ func startInTurn(size int) *cluster {
 			}
 		}
 	}
-	c.joinSeconds = time.Since(start).Seconds()
 	return c
 }
 
@@ -77,20 +78,14 @@ func await(limit time.Duration, done func() bool) bool {
 
 func (c *cluster) seed() int { return c.nodes[0].view().port }
 
-// completeViews says how many nodes see that many.
-func (c *cluster) completeViews(size int) (complete int) {
+func (c *cluster) complete(size int) bool {
 	for _, n := range c.nodes {
-		if n.view().size() == size {
-			complete++
+		if n.view().size() != size {
+			return false
 		}
 	}
-	return complete
+	return true
 }
-
-func (c *cluster) complete(size int) bool { return c.completeViews(size) == len(c.nodes) }
-
-// joined tells whether all nodes knew each other at the start.
-func (c *cluster) joined() bool { return c.joinSeconds != never }
 
 // failures counts live members that were declared dead, once for each node that did so.
 func (c *cluster) failures() (sum int) {
@@ -98,17 +93,6 @@ func (c *cluster) failures() (sum int) {
 		sum += len(n.view().failed())
 	}
 	return sum
-}
-
-// wrongfulFailures leaves out one report by each of the one that really is dead.
-func (c *cluster) wrongfulFailures(dead int) int {
-	rightful := 0
-	for _, n := range c.nodes {
-		if slices.Contains(n.view().failed(), dead) {
-			rightful++
-		}
-	}
-	return c.failures() - rightful
 }
 
 func (c *cluster) seconds(start time.Time, what func(*view) time.Time) (seconds []float64) {
@@ -120,18 +104,12 @@ func (c *cluster) seconds(start time.Time, what func(*view) time.Time) (seconds 
 	return seconds
 }
 
-func (c *cluster) all(start time.Time, what func(*view) time.Time) bool {
-	return len(c.seconds(start, what)) == len(c.nodes)
-}
-
-func (c *cluster) first(start time.Time, what func(*view) time.Time) float64 {
-	first := never
-	for _, seconds := range c.seconds(start, what) {
-		if first == never || seconds < first {
-			first = seconds
-		}
+// awaitAll waits until all nodes but one have seen something, and gives the seconds until the last of them did.
+func (c *cluster) awaitAll(start time.Time, what func(*view) time.Time) float64 {
+	if await(timeout, func() bool { return len(c.seconds(start, what)) == len(c.nodes)-1 }) {
+		return c.last(start, what)
 	}
-	return first
+	return never
 }
 
 func (c *cluster) last(start time.Time, what func(*view) time.Time) float64 {
@@ -154,3 +132,6 @@ func (c *cluster) stop() {
 func (c *cluster) settle() {
 	time.Sleep(2*time.Second + time.Duration(len(c.nodes))*100*time.Millisecond)
 }
+
+// pause lets the gossip about the last try end. The random part keeps the tries out of step with serf's timers.
+func pause() { time.Sleep(time.Second + rand.N(200*time.Millisecond)) }

@@ -11,9 +11,6 @@ import (
 	"time"
 )
 
-// notJoined is the metric of a try that could not begin, since not every node came to know all.
-const notJoined = "not_joined"
-
 var printing sync.Mutex
 
 // record prints a measurement: peer, version, scenario, number of nodes, attempt, metric, value, load average.
@@ -23,7 +20,7 @@ func record(scenario string, nodes, attempt int, metric string, value float64) {
 	printing.Lock()
 	defer printing.Unlock()
 	fmt.Printf("%s\t%s\t%s\t%d\t%d\t%s\t%v\t%s\n",
-		peer, version(), scenario, nodes, attempt, metric, value, strings.Fields(string(load))[0])
+		"serf", version(), scenario, nodes, attempt, metric, value, strings.Fields(string(load))[0])
 }
 
 func cpuSeconds() float64 {
@@ -57,6 +54,5 @@ func number(file, label string, column int) float64 {
 }
 
 func residentSet() float64     { return number("status", "VmRSS:", 0) }
-func threads() float64         { return number("status", "Threads:", 0) }
 func loopbackPackets() float64 { return number("net/dev", "lo:", 9) }
 func loopbackBytes() float64   { return number("net/dev", "lo:", 8) }

@@ -57,16 +57,15 @@ func (v *view) leaving(port int) {
 	}
 }
 
-// saw says whether the news is expected and has not been seen yet; then gossip passes it on.
-func (v *view) saw(value string) bool {
+// saw notes an event, or the value of a tag.
+func (v *view) saw(value string) {
 	v.mu.Lock()
 	defer v.mu.Unlock()
 	if _, ok := v.seenAt[value]; ok || !strings.HasPrefix(value, v.expected) {
-		return false
+		return
 	}
 	v.lastSeen = time.Now()
 	v.seenAt[value] = v.lastSeen
-	return true
 }
 
 // expect forgets all news; from now on only what begins like this is taken note of, so late copies of other news are not.
@@ -78,11 +77,11 @@ func (v *view) expect(beginning string) {
 	v.lastSeen = time.Time{}
 }
 
-// news says how much has come since expect, and when the last of it did.
-func (v *view) news() (int, time.Time) {
+// seen says how much has come since expect.
+func (v *view) seen() int {
 	v.mu.Lock()
 	defer v.mu.Unlock()
-	return len(v.seenAt), v.lastSeen
+	return len(v.seenAt)
 }
 
 func (v *view) size() int {
@@ -120,6 +119,8 @@ func avoided(port int) func(*view) time.Time {
 func seen(value string) func(*view) time.Time {
 	return func(v *view) time.Time { return v.seenAt[value] }
 }
+
+func lastSeen(v *view) time.Time { return v.lastSeen }
 
 func lastUp(v *view) (last time.Time) {
 	for _, at := range v.upAt {

@@ -20,7 +20,7 @@ const (
 
 // delays are the times from the changes of many members until each observer has each change.
 type delays struct {
-	observers []node
+	observers []*node
 	changes   []change
 }
 
@@ -35,7 +35,7 @@ func (d *delays) begin(what func(*view) time.Time) {
 }
 
 // seconds is infinite for a delay that has not ended.
-func (c change) seconds(observer node) float64 {
+func (c change) seconds(observer *node) float64 {
 	if at := observer.view().when(c.what); !at.IsZero() {
 		return max(0, at.Sub(c.start).Seconds())
 	}
@@ -44,7 +44,7 @@ func (c change) seconds(observer node) float64 {
 
 func (d *delays) over() bool {
 	for _, c := range d.changes {
-		if slices.ContainsFunc(d.observers, func(n node) bool { return math.IsInf(c.seconds(n), 1) }) {
+		if slices.ContainsFunc(d.observers, func(n *node) bool { return math.IsInf(c.seconds(n), 1) }) {
 			return false
 		}
 	}
@@ -74,10 +74,6 @@ func orNever(seconds float64) float64 {
 // deploy replaces a fifth of the members within a second. The new ones join three seconds before they get their tags.
 func deploy(nodes, tries int) {
 	c := startInTurn(nodes)
-	if !c.joined() {
-		record("deploy", nodes, 0, notJoined, 1)
-		return
-	}
 	c.settle()
 	for attempt := range tries {
 		deployOnce(c, attempt)
@@ -130,7 +126,7 @@ func withinASecond(times int, step func(int)) {
 }
 
 // pollLeaving reads the members of serf nodes every 20 ms. Serf has no event for a leave intent, but lists the member as leaving.
-func pollLeaving(observers []node) (stop func()) {
+func pollLeaving(observers []*node) (stop func()) {
 	stopped := make(chan struct{})
 	go func() {
 		for ticks := time.Tick(20 * time.Millisecond); ; {
@@ -139,9 +135,7 @@ func pollLeaving(observers []node) (stop func()) {
 				return
 			case <-ticks:
 				for _, n := range observers {
-					if n, ok := n.(*serfNode); ok {
-						n.reportLeaving()
-					}
+					n.reportLeaving()
 				}
 			}
 		}
@@ -159,12 +153,8 @@ func zone(nodes, tries int) {
 		clusters[0].settle()
 		var running sync.WaitGroup
 		for i, c := range clusters {
-			if c.joined() {
-				time.Sleep(3*time.Second + rand.N(time.Second))
-				running.Go(func() { loseAThird(c, first+i) })
-			} else {
-				record("zone", nodes, first+i, notJoined, 1)
-			}
+			time.Sleep(3*time.Second + rand.N(time.Second))
+			running.Go(func() { loseAThird(c, first+i) })
 		}
 		running.Wait()
 		for _, c := range clusters {

@@ -4,6 +4,7 @@ import io.gossip.Credentials;
 import io.gossip.Gossip;
 import io.gossip.GossipBuilder;
 import io.gossip.GossipNode;
+import io.gossip.benchmarks.common.Processes;
 import io.gossip.discovery.internal.ProxiedInstance;
 import io.gossip.discovery.internal.ProxiedInstances;
 import io.gossip.runtime.netty.NettyEventLoops;
@@ -52,7 +53,7 @@ public final class ChangeCost {
         new Authority("cluster").issue("node").save(certificate);
         Credentials credentials = Authority.Identity.load(certificate).credentials();
         Process agent = new ProcessBuilder(
-                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                        Processes.jdkTool("java"),
                         "-XX:+UseSerialGC",
                         "-cp",
                         System.getProperty("java.class.path"),

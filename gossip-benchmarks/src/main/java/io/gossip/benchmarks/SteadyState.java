@@ -4,6 +4,7 @@ import com.sun.management.OperatingSystemMXBean;
 import com.sun.management.ThreadMXBean;
 import io.gossip.Gossip;
 import io.gossip.GossipNode;
+import io.gossip.benchmarks.common.Processes;
 import java.lang.management.ManagementFactory;
 import java.lang.management.MemoryMXBean;
 import java.util.List;
@@ -38,7 +39,7 @@ public final class SteadyState {
         long warmUp = args.length > 0 ? Long.parseLong(args[0]) : 60;
         long measured = args.length > 1 ? Long.parseLong(args[1]) : 120;
         Process others = new ProcessBuilder(
-                        ProcessHandle.current().info().command().orElse("java"),
+                        Processes.jdkTool("java"),
                         "-cp",
                         System.getProperty("java.class.path"),
                         SteadyState.class.getName(),

@@ -1,4 +1,4 @@
-/** Measurements: JMH benchmarks of the hot paths, and programs that measure whole nodes. */
+/** Measurements: JMH benchmarks, and programs that measure whole nodes. */
 @NullMarked
 package io.gossip.benchmarks;
 

@@ -4,7 +4,6 @@ import io.gossip.CertifiedNames;
 import io.gossip.Gossip;
 import io.gossip.GossipBuilder;
 import io.gossip.GossipMemberlist;
-import io.gossip.GossipNode;
 import io.gossip.memberlist.CompositeDelegate;
 import io.gossip.memberlist.Memberlist;
 import io.gossip.memberlist.NodeDelegate;
@@ -25,21 +24,19 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.security.cert.CertificateEncodingException;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Semaphore;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.ToDoubleFunction;
 import java.util.function.UnaryOperator;
 import org.bouncycastle.util.encoders.Hex;
 
 /**
  * What a shared key, certificates and QUIC cost, on real sockets. Prints the rows of a table. It counts all bytes on
- * loopback, so it needs a Linux network namespace of its own. {@code Protection [nodes] [rounds]}
+ * loopback, so it needs a Linux network namespace of its own. {@code Protection [rounds]}
  */
 public final class Protection {
 
@@ -49,7 +46,6 @@ public final class Protection {
     private static final int PACKET_BYTES = 300;
     private static final int PACKETS = 30_000;
     private static final int STREAMS = 100;
-    private static final int JOINS = 5;
     private static final int FINGERPRINT_BYTES = 16;
 
     /** The ways to protect a cluster. */
@@ -97,12 +93,11 @@ public final class Protection {
     /**
      * Measures all ways in turns, several times.
      *
-     * @param args number of nodes and rounds
+     * @param args number of rounds
      * @throws Exception if a node does not start
      */
     public static void main(String[] args) throws Exception {
-        int nodes = args.length > 0 ? Integer.parseInt(args[0]) : 30;
-        int rounds = args.length > 1 ? Integer.parseInt(args[1]) : 3;
+        int rounds = args.length > 0 ? Integer.parseInt(args[0]) : 3;
         List<Cluster> clusters = new ArrayList<>();
         for (Way way : Way.values()) {
             clusters.add(new Cluster(way));
@@ -112,11 +107,7 @@ public final class Protection {
                 cluster.measureMessages();
             }
         }
-        for (Cluster cluster : clusters) {
-            cluster.measureMembership(nodes, rounds);
-        }
-        System.out.println(
-                "| | packet | stream | state of 10, 100, 1,000 members | idle, per node and minute | join |");
+        System.out.println("| | packet | stream | state of 10, 100, 1,000 members |");
         clusters.forEach(Cluster::print);
         System.out.printf(
                 Locale.ROOT,
@@ -131,11 +122,8 @@ public final class Protection {
         private final Way way;
         private final NettyEventLoops loops = new NettyEventLoops("protection", 1);
         private final Executor events = Executors.newSingleThreadExecutor();
-        private final List<GossipNode> nodes = new ArrayList<>();
         private final List<Cost> packets = new ArrayList<>();
         private final List<Cost> streams = new ArrayList<>();
-        private final List<Double> idleMillis = new ArrayList<>();
-        private final List<Double> joinMillis = new ArrayList<>();
         private final Semaphore arrived = new Semaphore(0);
 
         /** The time until one message has arrived, and the bytes of all IP packets that it causes. */
@@ -179,39 +167,6 @@ public final class Protection {
             return new Cost((System.nanoTime() - began) / 1e3 / times, (double) (loopbackBytes() - bytes) / times);
         }
 
-        /** Starts one more node, and returns the milliseconds until it knows all others. */
-        double join() throws InterruptedException {
-            GossipBuilder builder = node("node" + nodes.size());
-            if (!nodes.isEmpty()) {
-                builder.seeds(nodes.get(0).advertisedAddress().toString());
-            }
-            long began = System.nanoTime();
-            GossipNode node = builder.start();
-            nodes.add(node);
-            while (node.serf().members().size() < nodes.size()) {
-                LockSupport.parkNanos(100_000);
-            }
-            double millis = (System.nanoTime() - began) / 1e6;
-            Thread.sleep(100);
-            return millis;
-        }
-
-        void measureMembership(int size, int rounds) throws InterruptedException {
-            while (nodes.size() < size) {
-                join();
-            }
-            for (int round = 0; round <= rounds; round++) {
-                Duration before = QuicCost.cpu();
-                Thread.sleep(30_000);
-                idleMillis.add(2.0 * QuicCost.cpu().minus(before).toMillis() / size);
-            }
-            for (int round = 0; round <= JOINS; round++) {
-                joinMillis.add(join());
-                Thread.sleep(500);
-            }
-            nodes.forEach(GossipNode::shutdown);
-        }
-
         private GossipBuilder node(String name) {
             return way.apply(
                     Gossip.builder()
@@ -225,7 +180,7 @@ public final class Protection {
         void print() {
             System.out.printf(
                     Locale.ROOT,
-                    "| %s | %.0f µs, %.0f B | %.2f ms, %,.0f B | %,d, %,d, %,d B | %.0f ms | %.0f ms |%n",
+                    "| %s | %.0f µs, %.0f B | %.2f ms, %,.0f B | %,d, %,d, %,d B |%n",
                     way.text,
                     median(packets, Cost::micros),
                     median(packets, Cost::bytes),
@@ -233,9 +188,7 @@ public final class Protection {
                     median(streams, Cost::bytes),
                     stateBytes(way, KeyType.EC, 10),
                     stateBytes(way, KeyType.EC, 100),
-                    stateBytes(way, KeyType.EC, 1_000),
-                    median(idleMillis, Double::doubleValue),
-                    median(joinMillis, Double::doubleValue));
+                    stateBytes(way, KeyType.EC, 1_000));
         }
     }
 

@@ -3,13 +3,13 @@ package io.gossip.benchmarks.codecs;
 import io.gossip.Credentials;
 import io.gossip.Gossip;
 import io.gossip.GossipBuilder;
+import io.gossip.benchmarks.common.Processes;
 import io.gossip.memberlist.CompositeDelegate;
 import io.gossip.memberlist.Memberlist;
 import io.gossip.memberlist.MemberlistMetrics;
 import io.gossip.runtime.netty.NettyEventLoops;
 import io.gossip.testing.Authority;
 import io.gossip.wire.Address;
-import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -64,7 +64,7 @@ public final class QuicCost {
     @SuppressWarnings("FutureReturnValueIgnored") // the row shows whether the peers stay alive
     private static Process startCluster(Path certificate, int size, boolean quic) throws Exception {
         Process measured = new ProcessBuilder(
-                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                        Processes.jdkTool("java"),
                         "-Xms64m",
                         "-Xmx64m",
                         "-XX:+AlwaysPreTouch",
@@ -159,15 +159,8 @@ public final class QuicCost {
                     node.members().size() - 1,
                     metrics.connections,
                     ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getUsed() / 1e6,
-                    residentBytes() / 1e6,
+                    Processes.memoryBytes(ProcessHandle.current().pid(), "VmRSS") / 1e6,
                     millis));
-        }
-
-        private static long residentBytes() throws IOException {
-            return Files.readAllLines(Path.of("/proc/self/status")).stream()
-                    .filter(line -> line.startsWith("VmRSS:"))
-                    .mapToLong(line -> 1_024 * Long.parseLong(line.replaceAll("\\D", "")))
-                    .sum();
         }
     }
 }

@@ -1,5 +1,6 @@
 package io.gossip.benchmarks.crowd;
 
+import io.gossip.benchmarks.common.Processes;
 import io.gossip.serf.internal.CallReport;
 import io.gossip.serf.internal.CallReport.Row;
 import io.gossip.serf.internal.query.CallQueries;
@@ -46,8 +47,7 @@ final class PageBenchmark {
         int size = Integer.parseInt(arguments[1]);
         try (Crowd crowd = new Crowd(size - 1, "127.1", "127.0.0.1")) {
             Process agent = new ProcessBuilder(
-                            Path.of(System.getProperty("java.home"), "bin", "java")
-                                    .toString(),
+                            Processes.jdkTool("java"),
                             "-Xmx256m",
                             "-XX:+UseSerialGC",
                             "-XX:TieredStopAtLevel=1",

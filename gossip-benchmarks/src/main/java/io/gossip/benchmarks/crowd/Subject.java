@@ -1,10 +1,9 @@
 package io.gossip.benchmarks.crowd;
 
-import java.io.EOFException;
+import io.gossip.benchmarks.common.Child;
+import io.gossip.benchmarks.common.Processes;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
@@ -17,11 +16,11 @@ final class Subject implements AutoCloseable {
     static final int PORT = 7946;
     static final String KEY = Base64.getEncoder().encodeToString(Crowd.KEY.toArray());
 
-    private final Process process;
+    private final Child child;
     private final boolean isJava;
 
     private Subject(Process process, boolean isJava) {
-        this.process = process;
+        this.child = new Child("The node", process);
         this.isJava = isJava;
     }
 
@@ -32,7 +31,7 @@ final class Subject implements AutoCloseable {
      */
     static Subject ofJava(String... wrapper) throws IOException {
         List<String> command = new ArrayList<>(List.of(wrapper));
-        command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+        command.add(Processes.jdkTool("java"));
         command.addAll(List.of("-Xmx512m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1"));
         command.add("-XX:MarkSweepDeadRatio=0"); // or a collection leaves some garbage in place
         command.addAll(List.of("-cp", System.getProperty("java.class.path"), JavaNode.class.getName()));
@@ -68,7 +67,7 @@ final class Subject implements AutoCloseable {
     }
 
     long pid() {
-        return process.pid();
+        return child.process().pid();
     }
 
     void join(String host, String seed) throws IOException {
@@ -81,22 +80,21 @@ final class Subject implements AutoCloseable {
 
     /** Gives a {@link JavaNode} an order, and returns its answer. */
     String ask(String order) throws IOException {
-        order(order);
-        return answer();
+        return child.ask(order);
     }
 
     /** Gives an order whose {@link #answer} is read later. */
     void order(String order) throws IOException {
-        process.outputWriter().append(order).append('\n').flush();
+        child.send(order);
     }
 
     boolean hasAnswer() throws IOException {
-        return process.inputReader().ready();
+        return child.hasAnswer();
     }
 
     /** Of all threads, including the garbage collector and the compiler. */
     double processorSeconds() {
-        return process.info().totalCpuDuration().orElseThrow().toMillis() / 1e3;
+        return child.process().info().totalCpuDuration().orElseThrow().toMillis() / 1e3;
     }
 
     /** What is left after a garbage collection. Go's agent does not tell. */
@@ -106,22 +104,15 @@ final class Subject implements AutoCloseable {
 
     /** Without mapped files, which processes share. */
     long residentBytes() throws IOException {
-        return Files.readAllLines(Path.of("/proc/" + pid() + "/status")).stream()
-                .filter(line -> line.startsWith("RssAnon"))
-                .mapToLong(line -> 1_024 * Long.parseLong(line.replaceAll("\\D", "")))
-                .sum();
+        return Processes.memoryBytes(pid(), "RssAnon");
     }
 
     @Override
     public void close() {
-        process.destroyForcibly().onExit().join();
+        child.process().destroyForcibly().onExit().join();
     }
 
     String answer() throws IOException {
-        String line = process.inputReader().readLine();
-        if (line == null) {
-            throw new EOFException("the node has ended");
-        }
-        return line;
+        return child.read();
     }
 }

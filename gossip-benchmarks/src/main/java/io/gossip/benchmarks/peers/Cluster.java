@@ -8,7 +8,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
@@ -20,8 +20,10 @@ final class Cluster {
     /** Meaning: it did not happen within the limit. */
     static final double NEVER = -1;
 
+    /** How long a measured join or event may take. */
+    static final int TIMEOUT_SECONDS = 10;
+
     private static final AtomicInteger nextPort = new AtomicInteger(20_000);
-    private static final int JOIN_LIMIT_SECONDS = 180;
     private static final int GROWTH_LIMIT_SECONDS = 45;
 
     private final Peer peer;
@@ -42,22 +44,20 @@ final class Cluster {
     }
 
     /** Starts one node, then all others at once, and waits until each knows all. */
-    static Cluster start(Peer peer, int size) throws Exception {
+    static Cluster startAtOnce(Peer peer, int size, int timeoutSeconds) throws Exception {
         Cluster cluster = new Cluster(peer);
-        cluster.joinAll(size);
+        cluster.joinAll(size, timeoutSeconds);
         return cluster;
     }
 
     /** Starts the nodes one after another, and waits until the traffic of their joins has ended. */
     static Cluster startSettled(Peer peer, int size) throws Exception {
         Cluster cluster = startInTurn(peer, size);
-        if (cluster.joined()) {
-            cluster.settle();
-        }
+        cluster.settle();
         return cluster;
     }
 
-    /** Starts the nodes one after another, and waits until each knows all. Some libraries form several groups if all start at once. */
+    /** Starts the nodes one after another, and waits until each knows all. */
     static Cluster startInTurn(Peer peer, int size) throws Exception {
         Cluster cluster = new Cluster(peer);
         cluster.members.add(cluster.start(freePort(), 0));
@@ -65,8 +65,9 @@ final class Cluster {
         while (cluster.members.size() < size && secondsSince(start) < GROWTH_LIMIT_SECONDS) {
             cluster.add();
         }
-        if (await(GROWTH_LIMIT_SECONDS - (int) secondsSince(start), () -> cluster.isComplete(size))) {
-            cluster.joinSeconds = secondsSince(start);
+        if (!await(GROWTH_LIMIT_SECONDS - secondsSince(start), () -> cluster.isComplete(size))) {
+            throw new IllegalStateException(
+                    size + " nodes have not found each other in " + GROWTH_LIMIT_SECONDS + " s");
         }
         return cluster;
     }
@@ -76,14 +77,19 @@ final class Cluster {
         Thread.sleep(2_000 + 100L * members.size());
     }
 
+    /** Lets the gossip about the last try end. The random part keeps the tries out of step with a library's timers. */
+    static void pause() throws InterruptedException {
+        Thread.sleep(1_000 + ThreadLocalRandom.current().nextInt(200));
+    }
+
     /** A port that no other caller in this process gets. */
     static int freePort() {
         return nextPort.incrementAndGet();
     }
 
     /** Polls; the times reported are those at which the nodes were told, not those of the polls. */
-    static boolean await(int seconds, BooleanSupplier done) throws InterruptedException {
-        long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(seconds);
+    static boolean await(double seconds, BooleanSupplier done) throws InterruptedException {
+        long end = System.nanoTime() + (long) (seconds * 1e9);
         while (System.nanoTime() - end < 0) {
             if (done.getAsBoolean()) {
                 return true;
@@ -97,7 +103,7 @@ final class Cluster {
         return (System.nanoTime() - startNanos) / 1e9;
     }
 
-    private void joinAll(int size) throws Exception {
+    private void joinAll(int size, int timeoutSeconds) throws Exception {
         members.add(start(freePort(), 0));
         CountDownLatch go = new CountDownLatch(1);
         ExecutorService pool = Executors.newCachedThreadPool();
@@ -119,10 +125,8 @@ final class Cluster {
             }
         }
         pool.shutdown();
-        if (size == 1) {
-            joinSeconds = 0;
-        } else if (members.size() == size && await(JOIN_LIMIT_SECONDS, () -> isComplete(size))) {
-            joinSeconds = last(start, View::lastUp);
+        if (members.size() == size && await(timeoutSeconds - secondsSince(start), () -> isComplete(size))) {
+            joinSeconds = last(members, start, View::lastUp);
         }
     }
 
@@ -142,11 +146,6 @@ final class Cluster {
         members.remove(member);
     }
 
-    /** Whether all nodes came to know each other when they joined. */
-    boolean joined() {
-        return joinSeconds != NEVER;
-    }
-
     /** Seconds from the start of all but the first node until all knew each other, or {@link #NEVER}. */
     double joinSeconds() {
         return joinSeconds;
@@ -164,12 +163,6 @@ final class Cluster {
         return members.stream().allMatch(member -> member.view.size() == size);
     }
 
-    /** How many members see that many. */
-    int completeViews(int size) {
-        return (int)
-                members.stream().filter(member -> member.view.size() == size).count();
-    }
-
     /** Live members declared dead, once for each node that did. */
     int failures() {
         return members.stream()
@@ -177,36 +170,15 @@ final class Cluster {
                 .sum();
     }
 
-    /** The same without one report by each of the one that really is dead. */
-    int wrongfulFailures(int dead) {
-        int rightful = (int) members.stream()
-                .filter(member -> member.view.failures().contains(dead))
-                .count();
-        return failures() - rightful;
-    }
-
-    /** Waits until every member has seen something: seconds until the last one did, or {@link #NEVER}. */
-    double awaitAll(int limitSeconds, long startNanos, Function<View, @Nullable Long> what)
+    /** Waits until the members have seen something: seconds until the last one did, or {@link #NEVER}. */
+    static double awaitAll(List<Member> members, long startNanos, Function<View, @Nullable Long> what)
             throws InterruptedException {
-        return await(limitSeconds, () -> allSaw(startNanos, what)) ? last(startNanos, what) : NEVER;
-    }
-
-    private boolean allSaw(long startNanos, Function<View, @Nullable Long> what) {
-        return first(startNanos, what) != NEVER
-                && members.stream().allMatch(member -> seconds(member, startNanos, what) != NEVER);
-    }
-
-    /** Seconds until the first member saw something, or {@link #NEVER}. */
-    double first(long startNanos, Function<View, @Nullable Long> what) {
-        return members.stream()
-                .mapToDouble(member -> seconds(member, startNanos, what))
-                .filter(seconds -> seconds != NEVER)
-                .min()
-                .orElse(NEVER);
+        boolean all = await(TIMEOUT_SECONDS, () -> members.stream().allMatch(one -> what.apply(one.view) != null));
+        return all ? last(members, startNanos, what) : NEVER;
     }
 
     /** Seconds until the last of those members that saw it saw something, or {@link #NEVER}. */
-    double last(long startNanos, Function<View, @Nullable Long> what) {
+    static double last(List<Member> members, long startNanos, Function<View, @Nullable Long> what) {
         return members.stream()
                 .mapToDouble(member -> seconds(member, startNanos, what))
                 .max()

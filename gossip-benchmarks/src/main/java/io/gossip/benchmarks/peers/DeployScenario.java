@@ -18,10 +18,6 @@ record DeployScenario(Peer peer, Records records) implements Scenario {
     @Override
     public void run(int nodes, int tries) throws Exception {
         Cluster cluster = Cluster.startSettled(peer, nodes);
-        if (!cluster.joined()) {
-            records.add(NAME, nodes, 0, Records.NOT_JOINED, 1);
-            return;
-        }
         cluster.members().forEach(member -> member.node().reportAvoided());
         ExecutorService calls = Executors.newCachedThreadPool();
         for (int attempt = 0; attempt < tries; attempt++) {

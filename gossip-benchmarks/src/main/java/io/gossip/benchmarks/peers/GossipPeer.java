@@ -1,36 +1,39 @@
 package io.gossip.benchmarks.peers;
 
+import io.gossip.Gossip;
+import io.gossip.GossipBuilder;
 import io.gossip.GossipNode;
+import io.gossip.runtime.netty.NettyEventLoops;
 import io.gossip.serf.Member;
 import io.gossip.serf.MemberEvent;
 import io.gossip.serf.MemberStatus;
 import io.gossip.serf.SerfEvent;
+import io.gossip.wire.Bytes;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.concurrent.Semaphore;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** This engine with serf, and with the settings it comes with. */
-public final class GossipPeer implements Peer {
+final class GossipPeer implements Peer {
 
     /** An application that sends faster than the cluster can take waits for its earlier events. */
     private static final int MAX_UNSENT = 4_000;
 
-    private final GossipThreads threads;
+    private final ExecutorService events = Executors.newSingleThreadExecutor();
+    private final @Nullable NettyEventLoops loops;
 
-    private GossipPeer(boolean alone) {
-        this.threads = new GossipThreads(alone);
-    }
-
-    /**
-     * Measures.
-     *
-     * @param args see {@link Harness}
-     */
-    public static void main(String[] args) {
-        Harness.run(new GossipPeer(args[0].equals("startup")), args);
+    /** The nodes share their threads, as Go's do. The node of a cold start makes its own, as by default. */
+    GossipPeer(boolean coldStart) {
+        loops = coldStart
+                ? null
+                : new NettyEventLoops("gossip", Runtime.getRuntime().availableProcessors());
     }
 
     @Override
@@ -40,13 +43,19 @@ public final class GossipPeer implements Peer {
 
     @Override
     public String version() {
-        return GossipThreads.version();
+        String version = Gossip.class.getPackage().getImplementationVersion();
+        return version == null ? "snapshot" : version;
     }
 
     @Override
     public Node start(int port, int seed, View view) {
-        GossipNode node =
-                threads.node(port, seed).onEvent(event -> report(event, view)).start();
+        GossipBuilder builder = Gossip.builder()
+                .name("p" + port)
+                .bind("127.0.0.1", port)
+                .seeds(seed == 0 ? List.of() : List.of("127.0.0.1:" + seed))
+                .eventExecutor(events)
+                .onEvent(event -> report(event, view));
+        GossipNode node = (loops == null ? builder : builder.eventLoops(loops)).start();
         node.serf().onEvent(event -> view.saw(event.text()));
         Semaphore unsent = new Semaphore(MAX_UNSENT);
         return new Node() {
@@ -59,7 +68,7 @@ public final class GossipPeer implements Peer {
             public void broadcast(String message) {
                 unsent.acquireUninterruptibly();
                 CompletableFuture<Void> unused = node.serf()
-                        .sendEvent("message", GossipDelegate.bytes(message))
+                        .sendEvent("message", Bytes.of(message.getBytes(StandardCharsets.UTF_8)))
                         .whenComplete((sent, failure) -> unsent.release());
             }
 

@@ -1,34 +1,27 @@
 package io.gossip.benchmarks.peers;
 
-/**
- * What nodes cost that do nothing but be members.
- *
- * @param peer the measured library
- * @param records where to put it
- * @param name of the scenario
- * @param warmUpSeconds time before it counts: compilers finish, the tables of news empty
- * @param measuredSeconds time that counts; more than the interval of the full exchange
- */
-record IdleScenario(Peer peer, Records records, String name, int warmUpSeconds, int measuredSeconds)
-        implements Scenario {
+/** What nodes cost that do nothing but be members. */
+record IdleScenario(Peer peer, Records records) implements Scenario {
+
+    private static final String NAME = "idle";
+    private static final int JOIN_TIMEOUT_SECONDS = 180;
+
+    /** The compilers finish, and the queues of gossip drain. */
+    private static final int WARM_UP_SECONDS = 120;
+
+    /** Several intervals of push/pull. */
+    private static final int MEASURED_SECONDS = 120;
 
     @Override
     public void run(int nodes, int tries) throws Exception {
         for (int attempt = 0; attempt < tries; attempt++) {
             double heapBefore = Meter.liveHeap();
-            double cpuBefore = Meter.cpuSeconds();
-            Cluster cluster = Cluster.start(peer, nodes);
-            records.add(name, nodes, attempt, "join_s", cluster.joinSeconds());
-            records.add(name, nodes, attempt, "join_cpu_s", Meter.cpuSeconds() - cpuBefore);
-            Thread.sleep(warmUpSeconds * 1000L);
+            Cluster cluster = Cluster.startAtOnce(peer, nodes, JOIN_TIMEOUT_SECONDS);
+            Thread.sleep(WARM_UP_SECONDS * 1000L);
             measure(nodes, attempt);
             double heap = (Meter.liveHeap() - heapBefore) / nodes;
-            records.add(name, nodes, attempt, "heap_kb_per_node", heap);
-            records.add(name, nodes, attempt, "heap_bytes_per_node_and_member", heap * 1024 / nodes);
-            records.add(name, nodes, attempt, "rss_kb_per_node", Meter.residentSet() / nodes);
-            records.add(name, nodes, attempt, "threads", Meter.threads());
-            records.add(name, nodes, attempt, "wrongful_failures", cluster.failures());
-            records.add(name, nodes, attempt, "complete_views", cluster.completeViews(nodes));
+            records.add(NAME, nodes, attempt, "heap_kb_per_node", heap);
+            records.add(NAME, nodes, attempt, "rss_kb_per_node", Meter.residentSet() / nodes);
             cluster.stop();
         }
     }
@@ -38,13 +31,13 @@ record IdleScenario(Peer peer, Records records, String name, int warmUpSeconds, 
         double packets = Meter.loopbackPackets();
         double bytes = Meter.loopbackBytes();
         long start = System.nanoTime();
-        Thread.sleep(measuredSeconds * 1000L);
+        Thread.sleep(MEASURED_SECONDS * 1000L);
         cpu = Meter.cpuSeconds() - cpu;
         packets = Meter.loopbackPackets() - packets;
         bytes = Meter.loopbackBytes() - bytes;
         double nodeSeconds = nodes * Cluster.secondsSince(start);
-        records.add(name, nodes, attempt, "cpu_s_per_node_min", cpu / nodeSeconds * 60);
-        records.add(name, nodes, attempt, "packets_per_node_s", packets / nodeSeconds);
-        records.add(name, nodes, attempt, "bytes_per_node_s", bytes / nodeSeconds);
+        records.add(NAME, nodes, attempt, "cpu_s_per_node_min", cpu / nodeSeconds * 60);
+        records.add(NAME, nodes, attempt, "packets_per_node_s", packets / nodeSeconds);
+        records.add(NAME, nodes, attempt, "bytes_per_node_s", bytes / nodeSeconds);
     }
 }

@@ -1,7 +1,6 @@
 package io.gossip.benchmarks.peers;
 
 import java.util.List;
-import java.util.Optional;
 
 /**
  * A line of {@link Records}.
@@ -16,21 +15,15 @@ import java.util.Optional;
  */
 record Measurement(String peer, String version, String scenario, int nodes, String metric, double value, double load) {
 
-    private static final int FIELDS = 8;
-
-    /** Nothing if the line is not a whole one. */
-    static Optional<Measurement> of(String line) {
+    static Measurement of(String line) {
         List<String> field = List.of(line.split("\t", -1));
-        if (field.size() != FIELDS || field.get(FIELDS - 1).isEmpty()) {
-            return Optional.empty();
-        }
-        return Optional.of(new Measurement(
+        return new Measurement(
                 field.get(0),
                 field.get(1),
                 field.get(2),
                 Integer.parseInt(field.get(3)),
                 field.get(5),
                 Double.parseDouble(field.get(6)),
-                Double.parseDouble(field.get(7))));
+                Double.parseDouble(field.get(7)));
     }
 }

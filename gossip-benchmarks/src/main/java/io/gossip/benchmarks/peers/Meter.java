@@ -1,6 +1,7 @@
 package io.gossip.benchmarks.peers;
 
 import com.sun.management.OperatingSystemMXBean;
+import io.gossip.benchmarks.common.Processes;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.management.ManagementFactory;
@@ -32,43 +33,39 @@ final class Meter {
     }
 
     /** Memory of the process in KiB; follows the limit of the heap rather than what is in it. */
-    static double residentSet() {
-        return number("/proc/self/status", "VmRSS:", 0);
-    }
-
-    static double threads() {
-        return number("/proc/self/status", "Threads:", 0);
+    static double residentSet() throws IOException {
+        return Processes.memoryBytes(ProcessHandle.current().pid(), "VmRSS") / 1024.0;
     }
 
     static double loopbackPackets() {
-        return number("/proc/self/net/dev", "lo:", 9);
+        return loopbackCounter(9);
     }
 
     static double loopbackBytes() {
-        return number("/proc/self/net/dev", "lo:", 8);
+        return loopbackCounter(8);
     }
 
     /** Whether no packets of others pass the network that this process is in. */
     static boolean hasOnlyLoopback() {
-        return lines("/proc/self/net/dev").stream()
+        return interfaces().stream()
                 .filter(line -> line.contains(":"))
                 .allMatch(line -> line.strip().startsWith("lo:"));
     }
 
-    private static double number(String file, String label, int column) {
-        for (String line : lines(file)) {
+    private static double loopbackCounter(int column) {
+        for (String line : interfaces()) {
             String text = line.strip();
-            if (text.startsWith(label)) {
-                String[] columns = BLANKS.split(text.substring(label.length()).strip(), -1);
+            if (text.startsWith("lo:")) {
+                String[] columns = BLANKS.split(text.substring("lo:".length()).strip(), -1);
                 return Double.parseDouble(columns[column]);
             }
         }
-        throw new IllegalStateException("no " + label + " in " + file);
+        throw new IllegalStateException("There is no loopback interface");
     }
 
-    private static List<String> lines(String file) {
+    private static List<String> interfaces() {
         try {
-            return Files.readAllLines(Path.of(file));
+            return Files.readAllLines(Path.of("/proc/self/net/dev"));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -6,34 +6,11 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /** Loses packets of this process's network namespace, by nftables; needs root. */
-enum PacketLoss {
-    /** The control. */
-    NONE(""),
-    UDP("meta l4proto udp"),
-    UDP_AND_TCP("meta l4proto { tcp, udp }");
+final class PacketLoss {
 
-    private static final int PERCENT = 20;
     private static final String TABLE = "table inet loss";
 
-    private final String packets;
-
-    PacketLoss(String packets) {
-        this.packets = packets;
-    }
-
-    void begin() throws IOException, InterruptedException {
-        requireOwnNetwork();
-        if (this != NONE) {
-            nft(TABLE + " { chain in { type filter hook input priority 0; " + packets + " numgen random mod 100 < "
-                    + PERCENT + " drop; }; }");
-        }
-    }
-
-    void end() throws IOException, InterruptedException {
-        if (this != NONE) {
-            nft("delete " + TABLE);
-        }
-    }
+    private PacketLoss() {}
 
     /** Loses all packets from and to these ports, for as long as the namespace exists. */
     static void silence(List<Integer> ports) throws IOException, InterruptedException {

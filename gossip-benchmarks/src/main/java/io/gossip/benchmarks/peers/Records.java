@@ -12,15 +12,6 @@ import java.util.Locale;
  */
 final class Records {
 
-    /** Metric of a try that could not begin, since not every node came to know all. */
-    static final String NOT_JOINED = "not_joined";
-
-    /** Metric of a scenario that the library has no call for. */
-    static final String UNSUPPORTED = "unsupported";
-
-    /** Metric of a scenario that was broken off, by an error or by the limit of time; printed by {@code compare}. */
-    static final String FAILED = "failed";
-
     private final Peer peer;
     private final PrintStream out;
 
@@ -34,7 +25,7 @@ final class Records {
                 Locale.ROOT,
                 "%s\t%s\t%s\t%d\t%d\t%s\t%s\t%s%n",
                 peer.name(),
-                peer.version(),
+                peer.version() + " on JDK " + Runtime.version(),
                 scenario,
                 nodes,
                 attempt,

@@ -1,77 +1,51 @@
 package io.gossip.benchmarks.peers;
 
+import java.math.BigDecimal;
+import java.math.MathContext;
 import java.util.List;
 import java.util.Locale;
 
 /**
- * Several measurements of the same thing.
+ * The tries of one measurement.
  *
- * @param values those that were reached, sorted
- * @param missed how many were not
+ * @param sorted their values; a try that has timed out is infinite, so it counts as the slowest
  */
-record Sample(List<Double> values, int missed) {
+record Sample(List<Double> sorted) {
 
-    Sample {
-        values = List.copyOf(values);
+    static Sample of(List<Measurement> tries, int factor) {
+        return new Sample(tries.stream()
+                .map(one -> one.value() == Cluster.NEVER ? Double.POSITIVE_INFINITY : one.value() * factor)
+                .sorted()
+                .toList());
     }
 
-    /** Of values in which {@link Cluster#NEVER} stands for what was not reached. */
-    static Sample of(List<Double> values) {
-        List<Double> reached =
-                values.stream().filter(value -> value != Cluster.NEVER).sorted().toList();
-        return new Sample(reached, values.size() - reached.size());
+    private double median() {
+        int size = sorted.size();
+        return size == 0 ? Double.NaN : (sorted.get((size - 1) / 2) + sorted.get(size / 2)) / 2;
     }
 
-    int size() {
-        return values.size() + missed;
-    }
-
-    double sum() {
-        return values.stream().mapToDouble(Double::doubleValue).sum();
-    }
-
-    double mean() {
-        return values.isEmpty() ? Double.NaN : sum() / values.size();
-    }
-
-    double median() {
-        int n = values.size();
-        return n == 0 ? Double.NaN : (values.get((n - 1) / 2) + values.get(n / 2)) / 2;
-    }
-
-    /** Median, range and number of tries. */
-    String format(int decimals) {
-        if (values.isEmpty()) {
-            return size() == 0 ? "" : "never, x" + size();
+    /** The median, and the range unless all tries look alike. */
+    String format() {
+        if (sorted.isEmpty()) {
+            return "–";
         }
-        String number = "%." + decimals + "f";
-        String median = String.format(Locale.ROOT, number, median());
-        if (size() == 1) {
-            return median;
-        }
-        String range = String.format(
-                Locale.ROOT,
-                " [" + number + " .. " + number + "], x%d",
-                values.get(0),
-                values.get(values.size() - 1),
-                size());
-        return median + range + failures();
+        String least = format(sorted.get(0), 3);
+        String most = format(sorted.get(sorted.size() - 1), 3);
+        return least.equals(most) ? least : format(median(), 3) + " [" + least + " .. " + most + "]";
     }
 
-    /** Mean, its standard error and number of tries. */
-    String formatMean() {
-        if (values.isEmpty()) {
-            return size() == 0 ? "" : "never, x" + size();
-        }
-        double mean = mean();
-        double squares = values.stream()
-                .mapToDouble(value -> (value - mean) * (value - mean))
-                .sum();
-        double error = values.size() < 2 ? 0 : Math.sqrt(squares / (values.size() - 1) / values.size());
-        return String.format(Locale.ROOT, "%.2f ± %.2f, x%d", mean, error, size()) + failures();
+    /** The ratio of the medians, or nothing if it has no meaning. */
+    String formatRatioTo(Sample base) {
+        double ratio = median() / base.median();
+        return Double.isFinite(ratio) && ratio > 0 ? " · " + format(ratio, 2) + "×" : "";
     }
 
-    private String failures() {
-        return missed == 0 ? "" : ", " + missed + " never";
+    private static String format(double value, int digits) {
+        if (Double.isInfinite(value)) {
+            return "timeout";
+        }
+        BigDecimal rounded =
+                BigDecimal.valueOf(value).round(new MathContext(digits)).stripTrailingZeros();
+        return String.format(Locale.ROOT, "%,." + Math.max(0, rounded.scale()) + "f", rounded);
     }
 }

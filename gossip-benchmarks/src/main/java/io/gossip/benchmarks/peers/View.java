@@ -9,14 +9,13 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** What one node has been told, and when; safe for use by several threads. Members are known by their port. */
-public final class View {
+final class View {
 
     private final int port;
     private final Set<Integer> alive = new HashSet<>();
     private final Map<Integer, Long> upAt = new HashMap<>();
     private final Map<Integer, Long> goneAt = new HashMap<>();
     private final Map<Integer, Long> avoidedAt = new HashMap<>();
-    private final Map<Integer, Long> removedAt = new HashMap<>();
     private final List<Integer> failures = new ArrayList<>();
     private final Map<String, Long> seenAt = new HashMap<>();
     private String expected = "";
@@ -27,24 +26,14 @@ public final class View {
         alive.add(port);
     }
 
-    /**
-     * A member is alive.
-     *
-     * @param member its port
-     */
-    public synchronized void up(int member) {
+    synchronized void up(int member) {
         if (alive.add(member)) {
             upAt.put(member, System.nanoTime());
         }
     }
 
-    /**
-     * A member is no longer counted on.
-     *
-     * @param member its port
-     * @param failed true if it was declared dead, false if it left
-     */
-    public synchronized void down(int member, boolean failed) {
+    /** A member has been declared dead, or else it has left. */
+    synchronized void down(int member, boolean failed) {
         if (member != port && alive.remove(member)) {
             goneAt.put(member, System.nanoTime());
             if (failed) {
@@ -53,40 +42,19 @@ public final class View {
         }
     }
 
-    /**
-     * Callers avoid these members now, and no others.
-     *
-     * @param members their ports
-     */
-    public synchronized void avoids(Set<Integer> members) {
+    /** Callers avoid these members now, and no others. */
+    synchronized void avoids(Set<Integer> members) {
         long now = System.nanoTime();
         avoidedAt.keySet().retainAll(members);
         members.forEach(member -> avoidedAt.putIfAbsent(member, now));
     }
 
-    /**
-     * A member is out of the list for good; only told by libraries with {@link Peer#removesLater}.
-     *
-     * @param member its port
-     */
-    public synchronized void removed(int member) {
-        down(member, true);
-        removedAt.put(member, System.nanoTime());
-    }
-
-    /**
-     * News came: a message, or what a member says about itself.
-     *
-     * @param value the message, or the value the member was given
-     * @return whether it is expected and has not been seen yet; then gossip passes it on
-     */
-    public synchronized boolean saw(String value) {
+    /** An event has arrived, or the value of a member's tag. */
+    synchronized void saw(String value) {
         long now = System.nanoTime();
-        boolean fresh = value.startsWith(expected) && seenAt.putIfAbsent(value, now) == null;
-        if (fresh) {
+        if (value.startsWith(expected) && seenAt.putIfAbsent(value, now) == null) {
             lastSeen = now;
         }
-        return fresh;
     }
 
     /** Forgets all news; from now on only what begins like this is taken note of, so late copies of other news are not. */
@@ -121,10 +89,6 @@ public final class View {
     synchronized @Nullable Long avoidedAt(int member) {
         Long at = avoidedAt.get(member);
         return at == null ? goneAt.get(member) : at;
-    }
-
-    synchronized @Nullable Long removedAt(int member) {
-        return removedAt.get(member);
     }
 
     synchronized @Nullable Long seenAt(String value) {

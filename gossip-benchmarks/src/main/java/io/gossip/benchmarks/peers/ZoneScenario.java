@@ -27,12 +27,8 @@ record ZoneScenario(Peer peer, Records records) implements Scenario {
             clusters.get(0).settle();
             List<Loss> losses = new ArrayList<>();
             for (int i = 0; i < clusters.size(); i++) {
-                if (clusters.get(i).joined()) {
-                    Thread.sleep(ThreadLocalRandom.current().nextInt(3_000, 4_000));
-                    losses.add(loseAThird(first + i, clusters.get(i)));
-                } else {
-                    records.add(NAME, nodes, first + i, Records.NOT_JOINED, 1);
-                }
+                Thread.sleep(ThreadLocalRandom.current().nextInt(3_000, 4_000));
+                losses.add(loseAThird(first + i, clusters.get(i)));
             }
             Cluster.await(LIMIT_SECONDS, () -> losses.stream().allMatch(loss -> loss.failed.areOver()));
             losses.forEach(loss -> record(nodes, loss));

@@ -1,9 +1,8 @@
 /**
- * The same scenarios for this engine and for its peers, many nodes in one process: start, join, idle, news, crash,
- * leave, packet loss.
+ * The same scenarios for Gossip and JGroups, with many nodes in one process. {@code gossip-benchmarks/go} has them for
+ * Go's Serf, and {@code gossip-benchmarks/compare} runs all three.
  *
- * <p>{@link Harness} runs a scenario with a {@link Peer}; {@code gossip-benchmarks/go} is its twin for Go. What they print
- * {@link RatioTable} sets side by side, and beside what {@link Theory} says the timers allow.
+ * <p>{@link Harness} runs one scenario with one {@link Peer}, and {@link Table} sets the results side by side.
  */
 @NullMarked
 package io.gossip.benchmarks.peers;

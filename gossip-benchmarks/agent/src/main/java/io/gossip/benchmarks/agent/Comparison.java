@@ -2,13 +2,12 @@ package io.gossip.benchmarks.agent;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.gossip.benchmarks.common.Processes;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.HttpURLConnection;
 import java.net.URI;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -44,12 +43,7 @@ final class Comparison {
     private Comparison(String name, int port, String jar, String... properties) {
         this.name = name;
         this.port = port;
-        this.command = new ArrayList<>(List.of(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-Xmx256m",
-                "-XX:+UseSerialGC",
-                "-jar",
-                jar));
+        this.command = new ArrayList<>(List.of(Processes.jdkTool("java"), "-Xmx256m", "-XX:+UseSerialGC", "-jar", jar));
         command.addAll(List.of(properties));
     }
 
@@ -196,10 +190,7 @@ final class Comparison {
 
     /** The resident size of the process. */
     private double megabytes() throws IOException {
-        return Files.readAllLines(Path.of("/proc/" + process.pid() + "/status")).stream()
-                .filter(line -> line.startsWith("VmRSS:"))
-                .mapToDouble(line -> Long.parseLong(line.replaceAll("\\D", "")) * 1024 / 1e6)
-                .sum();
+        return Processes.memoryBytes(process.pid(), "VmRSS") / 1e6;
     }
 
     private void note(String row, double value) {

@@ -1,5 +1,6 @@
 package io.gossip.benchmarks.failover;
 
+import io.gossip.benchmarks.common.Svg;
 import io.gossip.benchmarks.failover.Failover.Event;
 import io.gossip.benchmarks.failover.Failover.Variant;
 import io.gossip.benchmarks.failover.Sickness.Outcome;
@@ -26,7 +27,18 @@ final class Chart {
     /** What an instance gets in 20 s if it is not avoided. */
     private static final double FULL_BAR = 334;
 
-    private final StringBuilder body = new StringBuilder();
+    private static final String STYLES = """
+            .track { fill: #eaeef2 }
+            .failed { fill: #d1242f; shape-rendering: crispEdges }
+            .ours { fill: #0969da }
+            """;
+    private static final String DARK_STYLES = """
+            .track { fill: #262c36 }
+            .failed { fill: #ff7b72 }
+            .ours { fill: #4493f8 }
+            """;
+
+    private final Svg svg = new Svg(STYLES, DARK_STYLES);
     private int y = 50;
 
     private Chart() {}
@@ -118,13 +130,13 @@ final class Chart {
     }
 
     private void text(int x, String style, String text) {
-        body.append(String.format(Locale.ROOT, "<text class=\"%s\" x=\"%d\" y=\"%d\">%s</text>%n", style, x, y, text));
+        svg.text(x, y, style, text);
     }
 
     private void bar(int x, String style, double width) {
-        body.append(String.format(
+        svg.add(String.format(
                 Locale.ROOT,
-                "<rect class=\"%s\" x=\"%d\" y=\"%d\" width=\"%.1f\" height=\"18\"/>%n",
+                "<rect class=\"%s\" x=\"%d\" y=\"%d\" width=\"%.1f\" height=\"18\"/>",
                 style,
                 x,
                 y - 14,
@@ -132,31 +144,6 @@ final class Chart {
     }
 
     private String svg(String description, String title, String subtitle) {
-        return """
-                <svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 640 %1$d" width="640" role="img" aria-labelledby="title">
-                <title id="title">%4$s</title>
-                <style>
-                text { font: 15px system-ui, -apple-system, "Segoe UI", Roboto, sans-serif; fill: #1f2328 }
-                .page { fill: #ffffff; stroke: #d1d9e0 }
-                .track { fill: #eaeef2 }
-                .failed { fill: #d1242f; shape-rendering: crispEdges }
-                .ours { fill: #0969da }
-                .strong { font-weight: 600 }
-                .weak { fill: #59636e }
-                .large { font-size: 19px }
-                @media (prefers-color-scheme: dark) {
-                text { fill: #f0f6fc }
-                .page { fill: #0d1117; stroke: #3d444d }
-                .track { fill: #262c36 }
-                .failed { fill: #ff7b72 }
-                .ours { fill: #4493f8 }
-                .weak { fill: #9198a1 }
-                }
-                </style>
-                <rect class="page" x="0.5" y="0.5" width="639" height="%2$d" rx="8"/>
-                <text class="strong large" x="14" y="28">%5$s</text>
-                <text class="weak" x="14" y="50">%6$s</text>
-                %3$s</svg>
-                """.formatted(y + 18, y + 17, body, description, title, subtitle);
+        return svg.render(y + 18, description, title, subtitle);
     }
 }

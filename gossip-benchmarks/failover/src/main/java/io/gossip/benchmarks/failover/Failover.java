@@ -198,7 +198,7 @@ public final class Failover {
             }
             Lab.progress(variant + ": " + service.event);
             long at = System.currentTimeMillis();
-            lab.signal(service.victim, service.event.name());
+            service.victim.signal(service.event.name());
             long end = at + variant.seconds * 1_000L;
             Lab.sleepUntil(end + Caller.TIMEOUT.toMillis() + 500);
             return service.event + "\t" + variant.seconds + "\t" + failures(service.caller, at, end);

@@ -1,5 +1,6 @@
 package io.gossip.benchmarks.failover;
 
+import io.gossip.benchmarks.common.Child;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
@@ -39,8 +40,7 @@ public final class Host {
      * @param args none
      */
     public static void main(String[] args) {
-        PrintStream replies = System.out;
-        System.setOut(System.err);
+        PrintStream replies = Child.answers();
         Host host = new Host();
         try (BufferedReader commands = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8))) {
             for (String line = commands.readLine(); line != null; line = commands.readLine()) {

@@ -1,11 +1,9 @@
 package io.gossip.benchmarks.failover;
 
-import java.io.BufferedReader;
+import io.gossip.benchmarks.common.Child;
+import io.gossip.benchmarks.common.Processes;
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
@@ -63,21 +61,19 @@ final class HostProcess {
         }
     }
 
-    private final Process process;
-    private final Path log;
-    private final PrintWriter commands;
-    private final BufferedReader replies;
+    private final Child child;
     private final AtomicInteger callers = new AtomicInteger();
 
-    HostProcess(Process process, Path log) {
-        this.process = process;
-        this.log = log;
-        commands = new PrintWriter(process.outputWriter(StandardCharsets.UTF_8), true);
-        replies = process.inputReader(StandardCharsets.UTF_8);
+    HostProcess(Child child) {
+        this.child = child;
     }
 
-    long pid() {
-        return process.pid();
+    void signal(String signal) {
+        try {
+            Processes.signal(signal, List.of(child.process()));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     /** Otherwise the next collections would copy the applications that have just started, and pause calls for up to 40 ms. */
@@ -118,16 +114,11 @@ final class HostProcess {
         ask(Stream.concat(words.stream(), properties.stream()).toArray(String[]::new));
     }
 
-    private synchronized String ask(String... words) {
-        commands.println(String.join("\t", words));
+    private String ask(String... words) {
         try {
-            String reply = replies.readLine();
-            if (reply == null) {
-                throw new IllegalStateException("'" + words[0] + " " + words[1] + "' failed; see " + log);
-            }
-            return reply;
+            return child.ask(String.join("\t", words));
         } catch (IOException e) {
-            throw new UncheckedIOException(e);
+            throw new UncheckedIOException("'" + words[0] + " " + words[1] + "' has failed", e);
         }
     }
 

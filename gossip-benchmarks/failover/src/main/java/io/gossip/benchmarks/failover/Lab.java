@@ -1,5 +1,7 @@
 package io.gossip.benchmarks.failover;
 
+import io.gossip.benchmarks.common.Child;
+import io.gossip.benchmarks.common.Processes;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -58,13 +60,14 @@ final class Lab implements AutoCloseable {
 
     HostProcess host(String name, String classPath, List<String> options) {
         ProcessBuilder host = new ProcessBuilder(javaCommand(classPath, options, List.of(Host.class.getName())));
-        return new HostProcess(start(host.redirectError(log(name).toFile())), log(name));
+        Process process = start(host.redirectError(log(name).toFile()));
+        return new HostProcess(new Child(file(name).toString(), process));
     }
 
     /** The command that runs a main class with the class path of one of the POM's profiles. */
     List<String> javaCommand(String classPath, List<String> options, List<String> main) {
         List<String> command = new ArrayList<>();
-        command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+        command.add(Processes.jdkTool("java"));
         command.addAll(options);
         try {
             String jars = Files.readString(Path.of("target", classPath + ".cp")).strip();
@@ -92,12 +95,6 @@ final class Lab implements AutoCloseable {
         if (!await(120, () -> !server.isAlive() || listens(port)) || !server.isAlive()) {
             throw new IllegalStateException(name + " does not start; see " + log(name));
         }
-    }
-
-    void signal(HostProcess host, String signal) {
-        start(new ProcessBuilder("kill", "-" + signal, Long.toString(host.pid())).inheritIO())
-                .onExit()
-                .join();
     }
 
     @Override

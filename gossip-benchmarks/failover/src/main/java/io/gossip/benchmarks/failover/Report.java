@@ -22,8 +22,8 @@ import java.util.stream.Stream;
 /** Prints the table of a measurement, or writes the tables and the charts of all that has been measured into the documentation. */
 public final class Report {
 
-    private static final Map<String, Supplier<String>> TABLES =
-            Map.of("dead", Report::dead, "sick", Report::sick, "latency", Report::latency, "overhead", Report::overhead);
+    private static final Map<String, Supplier<String>> TABLES = Map.of(
+            "dead", Report::dead, "sick", Report::sick, "latency", Report::latency, "overhead", Report::overhead);
 
     private Report() {}
 
@@ -52,7 +52,8 @@ public final class Report {
         if (chart.isPresent()) {
             Files.writeString(file, chart.orElseThrow());
         } else {
-            System.err.println(file.getFileName() + " is unchanged, because not all of its figures have been measured.");
+            System.err.println(
+                    file.getFileName() + " is unchanged, because not all of its figures have been measured.");
         }
     }
 

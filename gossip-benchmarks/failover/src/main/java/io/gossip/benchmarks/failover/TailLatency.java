@@ -54,7 +54,9 @@ public final class TailLatency {
 
         static Optional<Latency> read(Balancer balancer, Scenario scenario) {
             return Results.read(name(balancer, scenario)).stream()
-                    .map(line -> Stream.of(line.split("\t")).mapToLong(Long::parseLong).toArray())
+                    .map(line -> Stream.of(line.split("\t"))
+                            .mapToLong(Long::parseLong)
+                            .toArray())
                     .map(fields -> new Latency(fields[0], fields[1], fields[2], fields[3]))
                     .findFirst();
         }
@@ -77,14 +79,17 @@ public final class TailLatency {
                 callers.get(i).callAtRandom(count, seconds, 100L * load + i);
             }
             Lab.sleepUntil(begin + seconds * 1_000L);
-            if (!Lab.await(2 * (int) TIMEOUT.toSeconds(), () -> callsSince(begin).size() == CALLERS * count)) {
+            if (!Lab.await(
+                    2 * (int) TIMEOUT.toSeconds(), () -> callsSince(begin).size() == CALLERS * count)) {
                 throw new IllegalStateException("Some calls through " + balancer.label + " have not ended");
             }
             return Latency.of(callsSince(begin));
         }
 
         private List<Call> callsSince(long begin) {
-            return callers.stream().flatMap(caller -> caller.callsEndedSince(begin).stream()).toList();
+            return callers.stream()
+                    .flatMap(caller -> caller.callsEndedSince(begin).stream())
+                    .toList();
         }
     }
 
@@ -110,7 +115,9 @@ public final class TailLatency {
                 List<Latency> all = Lab.sideBySide(
                         setups, setup -> setup.measure(scenario.machines, scenario.load, Integer.parseInt(args[0])));
                 for (int i = 0; i < setups.size(); i++) {
-                    Results.write(name(setups.get(i).balancer, scenario), List.of(all.get(i).text()));
+                    Results.write(
+                            name(setups.get(i).balancer, scenario),
+                            List.of(all.get(i).text()));
                 }
             }
         }
@@ -120,7 +127,8 @@ public final class TailLatency {
         String name = Results.name(balancer);
         Discovery discovery = balancer == Balancer.GOSSIP ? Discovery.gossip() : () -> Discovery.WITHOUT_GOSSIP;
         List<RemoteInstance> instances = hosts.stream()
-                .map(host -> host.instance(name, Lab.port(), discovery.with(Sickness.READINESS).next()))
+                .map(host -> host.instance(
+                        name, Lab.port(), discovery.with(Sickness.READINESS).next()))
                 .toList();
         List<String> options = new ArrayList<>(Lab.SMALL_JVM);
         options.add("-D" + Caller.TIMEOUT_PROPERTY + "=" + TIMEOUT.toMillis());

@@ -1,5 +1,6 @@
 package io.gossip.benchmarks.longrun;
 
+import io.gossip.benchmarks.common.Svg;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -10,14 +11,32 @@ import java.util.stream.DoubleStream;
 /** A panel for each quantity, with a line for each process. All axes begin at zero. */
 final class Chart {
 
-    private static final int WIDTH = 640;
     private static final int LEFT = 52;
     private static final int RIGHT = 620;
     private static final int PLOT = 84;
     private static final int PANEL = PLOT + 44;
     private static final int LEGEND = 78;
 
-    private final StringBuilder body = new StringBuilder();
+    private static final String STYLES = """
+            .grid { stroke: #d1d9e0 }
+            .line { fill: none; stroke-width: 2; stroke-linejoin: round }
+            .line0 { stroke: #0969da }
+            .line1 { stroke: #bc4c00; stroke-dasharray: 7 3 }
+            .line2 { stroke: #1a7f37; stroke-dasharray: 2 2 }
+            .line3 { stroke: #8250df; stroke-dasharray: 10 3 2 3 }
+            .small { font-size: 13px }
+            .middle { text-anchor: middle }
+            .end { text-anchor: end }
+            """;
+    private static final String DARK_STYLES = """
+            .grid { stroke: #3d444d }
+            .line0 { stroke: #4493f8 }
+            .line1 { stroke: #f0883e }
+            .line2 { stroke: #3fb950 }
+            .line3 { stroke: #ab7df8 }
+            """;
+
+    private final Svg svg = new Svg(STYLES, DARK_STYLES);
     private final Map<String, List<Sample>> samples;
     private final long start;
     private final double minutes;
@@ -41,7 +60,8 @@ final class Chart {
             }
         }
         chart.timeAxis(bottom + 20);
-        return chart.svg(bottom + 56, events.stream().mapToInt(Event::replaced).sum());
+        return chart.render(
+                bottom + 56, events.stream().mapToInt(Event::replaced).sum());
     }
 
     private void legend() {
@@ -49,7 +69,7 @@ final class Chart {
         for (String process : samples.keySet()) {
             int x = 14 + 160 * line;
             add("<path class=\"line line%d\" d=\"M%d %dh32\"/>", line++, x, LEGEND - 5);
-            text(x + 40, LEGEND, "plain", process);
+            svg.text(x + 40, LEGEND, "plain", process);
         }
     }
 
@@ -69,11 +89,11 @@ final class Chart {
                         .max()
                         .orElseThrow()
                 / 2);
-        text(14, bottom - PLOT - 14, "strong", label);
+        svg.text(14, bottom - PLOT - 14, "strong", label);
         for (int i = 0; i <= 2; i++) {
             int y = bottom - i * PLOT / 2;
             add("<path class=\"grid\" d=\"M%d %dH%d\"/>", LEFT, y, RIGHT);
-            text(LEFT - 6, y + 4, "weak small end", Math.round(i * step));
+            svg.text(LEFT - 6, y + 4, "weak small end", Math.round(i * step));
         }
         int line = 0;
         for (List<Sample> ofProcess : samples.values()) {
@@ -91,9 +111,9 @@ final class Chart {
     private void timeAxis(int y) {
         long step = Math.round(roundUp(Math.floor(minutes) / 7));
         for (long minute = 0; minute <= minutes; minute += step) {
-            text(x(minute), y, "weak small middle", minute);
+            svg.text(x(minute), y, "weak small middle", minute);
         }
-        text((LEFT + RIGHT) / 2.0, y + 20, "weak small middle", "minutes");
+        svg.text((LEFT + RIGHT) / 2.0, y + 20, "weak small middle", "minutes");
     }
 
     private double x(double minute) {
@@ -110,48 +130,16 @@ final class Chart {
                 .orElseThrow();
     }
 
-    private void text(double x, int y, String style, Object text) {
-        add("<text class=\"%s\" x=\"%.0f\" y=\"%d\">%s</text>", style, x, y, text);
-    }
-
     private void add(String format, Object... values) {
-        body.append(String.format(Locale.ROOT, format, values)).append('\n');
+        svg.add(String.format(Locale.ROOT, format, values));
     }
 
-    private String svg(int height, int replaced) {
-        return String.format(Locale.ROOT, """
-                <svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 %1$d %2$d" width="%1$d" role="img" aria-labelledby="title">
-                <title id="title">Heap, threads, file descriptors and meters of processes that are never restarted</title>
-                <style>
-                text { font: 15px system-ui, -apple-system, "Segoe UI", Roboto, sans-serif; fill: #1f2328 }
-                .page { fill: #ffffff; stroke: #d1d9e0 }
-                .grid { stroke: #d1d9e0 }
-                .line { fill: none; stroke-width: 2; stroke-linejoin: round }
-                .line0 { stroke: #0969da }
-                .line1 { stroke: #bc4c00; stroke-dasharray: 7 3 }
-                .line2 { stroke: #1a7f37; stroke-dasharray: 2 2 }
-                .line3 { stroke: #8250df; stroke-dasharray: 10 3 2 3 }
-                .strong { font-weight: 600 }
-                .weak { fill: #59636e }
-                .large { font-size: 19px }
-                .small { font-size: 13px }
-                .middle { text-anchor: middle }
-                .end { text-anchor: end }
-                @media (prefers-color-scheme: dark) {
-                text { fill: #f0f6fc }
-                .page { fill: #0d1117; stroke: #3d444d }
-                .grid { stroke: #3d444d }
-                .line0 { stroke: #4493f8 }
-                .line1 { stroke: #f0883e }
-                .line2 { stroke: #3fb950 }
-                .line3 { stroke: #ab7df8 }
-                .weak { fill: #9198a1 }
-                }
-                </style>
-                <rect class="page" x="0.5" y="0.5" width="%3$d" height="%4$d" rx="8"/>
-                <text class="strong large" x="14" y="28">Three callers and an agent that keep running</text>
-                <text class="weak" x="14" y="50">%5$,d instances are replaced around them in %6$.0f minutes</text>
-                %7$s</svg>
-                """, WIDTH, height, WIDTH - 1, height - 1, replaced, minutes, body);
+    private String render(int height, int replaced) {
+        return svg.render(
+                height,
+                "Heap, threads, file descriptors and meters of processes that are never restarted",
+                "Three callers and an agent that keep running",
+                String.format(
+                        Locale.ROOT, "%,d instances are replaced around them in %.0f minutes", replaced, minutes));
     }
 }

@@ -29,15 +29,15 @@ final class Cluster {
     /** With these, a full collection leaves neither dead objects nor soft references in the heap. */
     private static final List<String> EXACT_HEAP = List.of("-XX:MarkSweepDeadRatio=0", "-XX:SoftRefLRUPolicyMSPerMB=0");
 
-    private final Map<String, List<Child>> instances = new HashMap<>();
-    private final List<Child> permanent = new ArrayList<>();
-    private Child secondAgent;
+    private final Map<String, List<Server>> instances = new HashMap<>();
+    private final List<Server> permanent = new ArrayList<>();
+    private Server secondAgent;
     private String key = newKey();
     private int started;
 
     /** Returns when the callers have begun to call. */
     void start() throws IOException, InterruptedException {
-        Child agent = startAgent(AGENT, SEEDS.get(0));
+        Server agent = startAgent(AGENT, SEEDS.get(0));
         secondAgent = startSecondAgent();
         // An archive of classes halves the processor time in which an instance starts.
         startInstance(SERVICES.get(0), "-XX:ArchiveClassesAtExit=classes.jsa")
@@ -60,34 +60,34 @@ final class Cluster {
     }
 
     /** The processes that are never restarted. */
-    List<Child> permanent() {
+    List<Server> permanent() {
         return List.copyOf(permanent);
     }
 
-    Child instance(String service, int index) {
+    Server instance(String service, int index) {
         return instances.get(service).get(index);
     }
 
-    Child add(String service) throws IOException, InterruptedException {
-        Child instance = startInstance(service, "-XX:SharedArchiveFile=classes.jsa");
+    Server add(String service) throws IOException, InterruptedException {
+        Server instance = startInstance(service, "-XX:SharedArchiveFile=classes.jsa");
         instances.get(service).add(instance);
         return instance;
     }
 
     /** As Kubernetes does, it stops an old instance whenever a new one is ready, and starts the next without waiting for that. */
     void deploy(String service) throws IOException, InterruptedException {
-        List<Child> old = new ArrayList<>();
+        List<Server> old = new ArrayList<>();
         for (int i = 0; i < REPLICAS; i++) {
             add(service);
             old.add(remove(service, 0).stop());
         }
-        for (Child instance : old) {
+        for (Server instance : old) {
             instance.awaitEnd();
         }
     }
 
     /** Returns the instance, which still runs. The oldest has the index 0. */
-    Child remove(String service, int index) {
+    Server remove(String service, int index) {
         return instances.get(service).remove(index);
     }
 
@@ -128,11 +128,11 @@ final class Cluster {
                 .post("/actuator/gossip", "{\"operation\":\"%s\",\"%s\":\"%s\"}".formatted(operation, field, value));
     }
 
-    private Child startSecondAgent() throws IOException, InterruptedException {
+    private Server startSecondAgent() throws IOException, InterruptedException {
         return startAgent(AGENT + "-" + ++started, SEEDS.get(1));
     }
 
-    private Child startAgent(String name, String address) throws IOException, InterruptedException {
+    private Server startAgent(String name, String address) throws IOException, InterruptedException {
         List<String> arguments = new ArrayList<>(EXACT_HEAP);
         arguments.addAll(List.of(
                 "-jar",
@@ -145,7 +145,7 @@ final class Cluster {
         return launch(name, address, HEALTH, arguments);
     }
 
-    private Child startInstance(String service, String archive) throws IOException, InterruptedException {
+    private Server startInstance(String service, String archive) throws IOException, InterruptedException {
         int number = ++started;
         String address = "127.%d.%d.%d".formatted(1 + number / 62_500, number / 250 % 250, 1 + number % 250);
         List<String> arguments = application(List.of(archive, "-Xlog:cds*=off"), "Instance", service);
@@ -157,7 +157,7 @@ final class Cluster {
         return launch(service + "-" + number, address, "/", arguments);
     }
 
-    private Child startCaller(String name, String address, List<String> settings)
+    private Server startCaller(String name, String address, List<String> settings)
             throws IOException, InterruptedException {
         List<String> arguments = application(EXACT_HEAP, "Caller", name);
         arguments.addAll(List.of(
@@ -183,17 +183,17 @@ final class Cluster {
         return arguments;
     }
 
-    private Child launch(String name, String address, String readyPath, List<String> program)
+    private Server launch(String name, String address, String readyPath, List<String> program)
             throws IOException, InterruptedException {
         List<String> arguments = new ArrayList<>(program);
         arguments.addAll(List.of(
                 "--server.address=" + address,
-                "--server.port=" + Child.PORT,
+                "--server.port=" + Server.PORT,
                 "--gossip.node-name=" + name,
                 "--gossip.bind-address=" + address,
                 "--gossip.seeds=" + String.join(",", SEEDS),
                 "--gossip.encryption.key=" + key));
-        return Child.start(name, address, readyPath, arguments);
+        return Server.start(name, address, readyPath, arguments);
     }
 
     private static String newKey() {

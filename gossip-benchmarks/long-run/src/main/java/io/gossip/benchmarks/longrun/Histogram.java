@@ -1,5 +1,6 @@
 package io.gossip.benchmarks.longrun;
 
+import io.gossip.benchmarks.common.Processes;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -14,19 +15,19 @@ record Histogram(Map<String, Long> objects, Map<String, Long> bytes) {
     private static final Pattern ROW = Pattern.compile("(?m)^ *\\d+: +(\\d+) +(\\d+) +(\\S+)");
 
     /** Makes the JVM collect its whole heap first. */
-    static Histogram take(Child child, long time) throws IOException, InterruptedException {
+    static Histogram take(Server server, long time) throws IOException, InterruptedException {
         Process jcmd = new ProcessBuilder(
-                        Child.tool("jcmd"),
+                        Processes.jdkTool("jcmd"),
                         "-J-XX:TieredStopAtLevel=1",
-                        Long.toString(child.process().pid()),
+                        Long.toString(server.process().pid()),
                         "GC.class_histogram")
                 .redirectErrorStream(true)
-                .redirectOutput(file(child.name(), time))
+                .redirectOutput(file(server.name(), time))
                 .start();
         if (jcmd.waitFor() != 0) {
-            throw new IOException("No histogram; see " + file(child.name(), time));
+            throw new IOException("No histogram; see " + file(server.name(), time));
         }
-        return read(child.name(), time);
+        return read(server.name(), time);
     }
 
     static Histogram read(String process, long time) throws IOException {

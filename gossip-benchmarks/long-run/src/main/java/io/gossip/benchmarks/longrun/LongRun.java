@@ -64,14 +64,14 @@ final class LongRun {
                 yield service;
             }
             case KILL -> {
-                Child victim = cluster.remove(service, index);
+                Server victim = cluster.remove(service, index);
                 victim.kill();
                 replaced++;
                 yield victim.name() + ", replaced by " + cluster.add(service).name();
             }
             case FREEZE -> {
                 int seconds = 1 + random.nextInt(25);
-                Child victim = cluster.instance(service, index);
+                Server victim = cluster.instance(service, index);
                 victim.freeze(seconds);
                 yield victim.name() + " for " + seconds + " s";
             }
@@ -89,11 +89,11 @@ final class LongRun {
     private void keepSampling() {
         try {
             for (; !ended; Thread.sleep(BETWEEN_SAMPLES.toMillis())) {
-                for (Child child : cluster.permanent()) {
-                    if (child.name().equals(Cluster.AGENT)) {
-                        use(child);
+                for (Server server : cluster.permanent()) {
+                    if (server.name().equals(Cluster.AGENT)) {
+                        use(server);
                     }
-                    Sample.take(child).write();
+                    Sample.take(server).write();
                 }
             }
         } catch (IOException | InterruptedException e) {
@@ -102,9 +102,9 @@ final class LongRun {
     }
 
     /** Asks what an operator, Prometheus and a Eureka client would, so that the agent builds its answers. */
-    private static void use(Child agent) throws IOException, InterruptedException {
+    private static void use(Server agent) throws IOException, InterruptedException {
         for (String path : List.of("/actuator/gossip", "/actuator/gossiptargets")) {
-            agent.get(Child.PORT, path);
+            agent.get(Server.PORT, path);
         }
         for (String path : List.of("/eureka/apps", "/eureka/apps/delta")) {
             agent.get(Cluster.EUREKA_PORT, path);

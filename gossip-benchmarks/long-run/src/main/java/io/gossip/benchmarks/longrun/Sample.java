@@ -14,9 +14,9 @@ record Sample(long time, String process, long heap, long threads, long descripto
 
     private static final String FILE = "samples.tsv";
 
-    static Sample take(Child child) throws IOException, InterruptedException {
+    static Sample take(Server server) throws IOException, InterruptedException {
         long time = System.currentTimeMillis();
-        List<String> series = child.get(Child.PORT, "/actuator/prometheus")
+        List<String> series = server.get(Server.PORT, "/actuator/prometheus")
                 .lines()
                 .filter(line -> !line.startsWith("#"))
                 .toList();
@@ -26,17 +26,17 @@ record Sample(long time, String process, long heap, long threads, long descripto
                 .sum();
         return new Sample(
                 time,
-                child.name(),
-                Histogram.take(child, time).totalBytes(),
-                count(child, "task"),
-                count(child, "fd"),
+                server.name(),
+                Histogram.take(server, time).totalBytes(),
+                count(server, "task"),
+                count(server, "fd"),
                 series.size(),
                 Math.round(formerMembers));
     }
 
-    private static long count(Child child, String folder) throws IOException {
+    private static long count(Server server, String folder) throws IOException {
         try (Stream<Path> entries =
-                Files.list(Path.of("/proc", Long.toString(child.process().pid()), folder))) {
+                Files.list(Path.of("/proc", Long.toString(server.process().pid()), folder))) {
             return entries.count();
         }
     }
