@@ -204,6 +204,8 @@
                                         <exclude>META-INF/spring.schemas</exclude>
                                         <exclude>META-INF/spring.tooling</exclude>
                                         <exclude>META-INF/spring/aot.factories</exclude>
+                                        <exclude>META-INF/versions/*/OSGI-INF/**</exclude>
+                                        <exclude>META-INF/maven/io.gossip/gossip-core/**</exclude>
                                     </excludes>
                                 </filter>
                             </filters>
