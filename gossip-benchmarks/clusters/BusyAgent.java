@@ -1,6 +1,7 @@
 import io.gossip.Gossip;
 import io.gossip.GossipNode;
 import io.gossip.benchmarks.common.Child;
+import io.gossip.benchmarks.common.Polling;
 import io.gossip.benchmarks.common.Processes;
 import io.gossip.discovery.Catalog;
 import io.gossip.discovery.internal.ProxiedInstance;
@@ -42,7 +43,7 @@ public final class BusyAgent {
         }
         Process agent = Side.EAST.agent(0, true, imports).process();
         Side.EAST.agent(1, false, imports);
-        Await.until("the agents have joined", 500, () -> member.serf().members().size() == 3);
+        Polling.require("the agents have joined", 500, () -> member.serf().members().size() == 3);
         Child others = Side.WEST.java("others", OtherClusters.class, List.of());
         deploy(WARM_UP_SECONDS);
 

@@ -1,4 +1,5 @@
 import io.gossip.benchmarks.common.Child;
+import io.gossip.benchmarks.common.Polling;
 import java.io.PrintStream;
 import java.net.http.HttpClient;
 import java.time.Duration;
@@ -81,7 +82,7 @@ public class Callers {
             case "await" -> {
                 for (ApplicationContext application : applications.values()) {
                     DiscoveryClient discovery = application.getBean(DiscoveryClient.class);
-                    Await.until(String.join(" ", words), 2, () -> discovery.getInstances(words[1]).size() == Integer.parseInt(words[2]));
+                    Polling.require(String.join(" ", words), 2, () -> discovery.getInstances(words[1]).size() == Integer.parseInt(words[2]));
                 }
             }
             default -> throw new IllegalArgumentException(words[0]);

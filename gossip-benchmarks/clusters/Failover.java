@@ -1,4 +1,5 @@
 import io.gossip.benchmarks.common.Child;
+import io.gossip.benchmarks.common.Polling;
 import io.gossip.benchmarks.common.Processes;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -143,7 +144,7 @@ public final class Failover {
     }
 
     private void awaitAllAnsweredBy(Side side) throws Exception {
-        Await.until("the " + side + " answers all calls", 500, () -> {
+        Polling.require("the " + side + " answers all calls", 500, () -> {
             List<Call> recent = calls(System.currentTimeMillis() - 2_000);
             return recent.stream().allMatch(call -> call.answeredBy(side))
                     && recent.stream().map(Call::caller).distinct().count() == CALLERS.size();

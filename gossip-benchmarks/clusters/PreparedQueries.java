@@ -1,3 +1,4 @@
+import io.gossip.benchmarks.common.Polling;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -43,7 +44,7 @@ public class PreparedQueries implements DiscoveryClient {
             String query = """
                     {"Name": "%1$s", "Service": {"Service": "%1$s", "OnlyPassing": true, "Failover": {"Datacenters": ["west"]}}}
                     """.formatted(name);
-            Await.until("Consul has the query", 500, () -> {
+            Polling.require("Consul has the query", 500, () -> {
                 try {
                     RestClient consul = RestClient.create(API);
                     return consul.get().uri("health/service/{name}?dc=west&passing", name).retrieve().body(List.class).size() == instances

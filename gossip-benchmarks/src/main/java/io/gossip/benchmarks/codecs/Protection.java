@@ -1,5 +1,6 @@
 package io.gossip.benchmarks.codecs;
 
+import io.gossip.benchmarks.common.Median;
 import io.gossip.CertifiedNames;
 import io.gossip.Gossip;
 import io.gossip.GossipBuilder;
@@ -262,7 +263,6 @@ public final class Protection {
 
     /** Leaves out the first result, which warms up. */
     private static <T> double median(List<T> results, ToDoubleFunction<T> figure) {
-        double[] sorted = results.stream().skip(1).mapToDouble(figure).sorted().toArray();
-        return sorted[sorted.length / 2];
+        return Median.of(results.stream().skip(1).mapToDouble(figure));
     }
 }

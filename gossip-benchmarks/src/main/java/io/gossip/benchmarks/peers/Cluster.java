@@ -1,5 +1,6 @@
 package io.gossip.benchmarks.peers;
 
+import io.gossip.benchmarks.common.Polling;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -88,15 +89,8 @@ final class Cluster {
     }
 
     /** Polls; the times reported are those at which the nodes were told, not those of the polls. */
-    static boolean await(double seconds, BooleanSupplier done) throws InterruptedException {
-        long end = System.nanoTime() + (long) (seconds * 1e9);
-        while (System.nanoTime() - end < 0) {
-            if (done.getAsBoolean()) {
-                return true;
-            }
-            Thread.sleep(5);
-        }
-        return false;
+    static boolean await(double seconds, BooleanSupplier done) {
+        return Polling.await(seconds, 5, done::getAsBoolean);
     }
 
     static double secondsSince(long startNanos) {

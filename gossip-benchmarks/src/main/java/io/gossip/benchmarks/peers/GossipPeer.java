@@ -27,13 +27,20 @@ final class GossipPeer implements Peer {
     private static final int MAX_UNSENT = 4_000;
 
     private final ExecutorService events = Executors.newSingleThreadExecutor();
-    private final @Nullable NettyEventLoops loops;
+    private final boolean coldStart;
+    private @Nullable NettyEventLoops loops;
 
     /** The nodes share their threads, as Go's do. The node of a cold start makes its own, as by default. */
     GossipPeer(boolean coldStart) {
-        loops = coldStart
-                ? null
-                : new NettyEventLoops("gossip", Runtime.getRuntime().availableProcessors());
+        this.coldStart = coldStart;
+    }
+
+    /** Created with the first node, so that they count as its memory. */
+    private synchronized NettyEventLoops loops() {
+        if (loops == null) {
+            loops = new NettyEventLoops("gossip", Runtime.getRuntime().availableProcessors());
+        }
+        return loops;
     }
 
     @Override
@@ -55,7 +62,7 @@ final class GossipPeer implements Peer {
                 .seeds(seed == 0 ? List.of() : List.of("127.0.0.1:" + seed))
                 .eventExecutor(events)
                 .onEvent(event -> report(event, view));
-        GossipNode node = (loops == null ? builder : builder.eventLoops(loops)).start();
+        GossipNode node = (coldStart ? builder : builder.eventLoops(loops())).start();
         node.serf().onEvent(event -> view.saw(event.text()));
         Semaphore unsent = new Semaphore(MAX_UNSENT);
         return new Node() {

@@ -1,5 +1,6 @@
 package io.gossip.benchmarks.peers;
 
+import io.gossip.benchmarks.common.Median;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.util.List;
@@ -20,8 +21,7 @@ record Sample(List<Double> sorted) {
     }
 
     private double median() {
-        int size = sorted.size();
-        return size == 0 ? Double.NaN : (sorted.get((size - 1) / 2) + sorted.get(size / 2)) / 2;
+        return Median.of(sorted.stream().mapToDouble(Double::doubleValue));
     }
 
     /** The median, and the range unless all tries look alike. */

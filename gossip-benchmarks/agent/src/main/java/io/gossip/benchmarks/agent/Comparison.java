@@ -2,6 +2,7 @@ package io.gossip.benchmarks.agent;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.gossip.benchmarks.common.Median;
 import io.gossip.benchmarks.common.Processes;
 import java.io.File;
 import java.io.IOException;
@@ -198,7 +199,6 @@ final class Comparison {
     }
 
     private double median(String row) {
-        List<Double> sorted = figures.get(row).stream().sorted().toList();
-        return sorted.get(sorted.size() / 2);
+        return Median.of(figures.get(row).stream().mapToDouble(Double::doubleValue));
     }
 }

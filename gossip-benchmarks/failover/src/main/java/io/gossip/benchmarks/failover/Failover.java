@@ -63,18 +63,7 @@ public final class Failover {
                 "spring.cloud.loadbalancer.cache.enabled=false"),
         CONSUL("Consul", Registry.CONSUL, SLOW),
         ZOOKEEPER("ZooKeeper", Registry.ZOOKEEPER, SLOW),
-        EUREKA("Eureka", Registry.EUREKA, SLOW),
-        GOSSIP_NO_SUSPICION(
-                "Gossip, no suspicion", Registry.GOSSIP, QUICK, "gossip.loadbalancer.avoid-suspected=false"),
-        GOSSIP_NO_LEARNING("Gossip, no learning", Registry.GOSSIP, QUICK, "gossip.loadbalancer.learn-from-calls=false"),
-        GOSSIP_NO_RETRY("Gossip, no retry", Registry.GOSSIP, QUICK, "gossip.loadbalancer.retry-refused=false"),
-        GOSSIP_NONE(
-                "Gossip, none of these",
-                Registry.GOSSIP,
-                QUICK,
-                "gossip.loadbalancer.avoid-suspected=false",
-                "gossip.loadbalancer.learn-from-calls=false",
-                "gossip.loadbalancer.retry-refused=false");
+        EUREKA("Eureka", Registry.EUREKA, SLOW);
 
         final String label;
         private final Registry registry;
@@ -89,11 +78,6 @@ public final class Failover {
             this.seconds = seconds;
             this.properties = List.of(properties);
         }
-
-        /** Whether it is Gossip with something switched off, which is only measured on request. */
-        boolean isPartial() {
-            return registry == Registry.GOSSIP && this != GOSSIP;
-        }
     }
 
     private Failover() {}
@@ -106,9 +90,7 @@ public final class Failover {
     public static void main(String[] args) {
         int tries = Integer.parseInt(args[0]);
         List<Variant> variants = args.length == 1
-                ? Stream.of(Variant.values())
-                        .filter(variant -> !variant.isPartial())
-                        .toList()
+                ? List.of(Variant.values())
                 : Stream.of(args)
                         .skip(1)
                         .map(name -> Variant.valueOf(name.toUpperCase(Locale.ROOT)))

@@ -1,5 +1,6 @@
 package io.gossip.benchmarks.failover;
 
+import io.gossip.benchmarks.common.Median;
 import io.gossip.benchmarks.failover.Failover.Event;
 import io.gossip.benchmarks.failover.Failover.Variant;
 import java.util.List;
@@ -43,8 +44,7 @@ record Failures(List<Sample> all) {
     }
 
     private static long median(LongStream values) {
-        long[] sorted = values.sorted().toArray();
-        return (sorted[(sorted.length - 1) / 2] + sorted[sorted.length / 2] + 1) / 2;
+        return Math.round(Median.of(values.asDoubleStream()));
     }
 
     /** Whether calls were still failing at the end. */

@@ -1,5 +1,6 @@
 package io.gossip.benchmarks.failover;
 
+import io.gossip.benchmarks.common.Polling;
 import io.gossip.benchmarks.common.Child;
 import io.gossip.benchmarks.common.Processes;
 import java.io.IOException;
@@ -113,14 +114,7 @@ final class Lab implements AutoCloseable {
 
     /** Returns whether the condition came true in time. */
     static boolean await(int seconds, BooleanSupplier condition) {
-        long deadline = System.currentTimeMillis() + seconds * 1_000L;
-        while (!condition.getAsBoolean()) {
-            if (System.currentTimeMillis() > deadline) {
-                return false;
-            }
-            sleepUntil(System.currentTimeMillis() + 500);
-        }
-        return true;
+        return Polling.await(seconds, 500, condition::getAsBoolean);
     }
 
     static void sleepUntil(long millis) {
