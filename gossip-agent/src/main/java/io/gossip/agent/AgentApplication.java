@@ -2,7 +2,7 @@ package io.gossip.agent;
 
 import io.gossip.Gossip;
 import io.gossip.agent.clusters.ExportImportConfiguration;
-import io.gossip.spring.boot.internal.OwnPrefix;
+import io.gossip.spring.boot.internal.OwnPrefixMarker;
 import java.util.List;
 import java.util.Set;
 import org.slf4j.Logger;
@@ -76,7 +76,7 @@ final class AgentApplication extends SpringApplication {
     protected void configurePropertySources(ConfigurableEnvironment environment, String[] args) {
         super.configurePropertySources(environment, args);
         ServiceLinks.setAside(environment);
-        OwnPrefix.claim(environment, AgentProperties::isKnown);
+        OwnPrefixMarker.claim(environment, AgentProperties::isKnown);
     }
 
     /** Whether the properties, with the agent's defaults, ask for more than the node and its registration. */

@@ -9,7 +9,7 @@ import io.gossip.runtime.ConfigurationException;
 import io.gossip.runtime.Printable;
 import io.gossip.spring.boot.EarlyLookup;
 import io.gossip.spring.boot.GossipProperties;
-import io.gossip.spring.boot.internal.OwnPrefix;
+import io.gossip.spring.boot.internal.OwnPrefixMarker;
 import java.io.PrintStream;
 import java.io.UncheckedIOException;
 import java.util.List;
@@ -83,7 +83,7 @@ final class LookupCommand {
                 .addFirst(new SimpleCommandLinePropertySource(line.properties().toArray(String[]::new)));
         environment.getPropertySources().addLast(new DefaultPropertiesPropertySource(GossipAgent.CONFIG_NAME));
         ServiceLinks.setAside(environment);
-        OwnPrefix.claim(environment, AgentProperties::isKnown);
+        OwnPrefixMarker.claim(environment, AgentProperties::isKnown);
         ConfigurationPropertySources.attach(environment);
         ConfigDataEnvironmentPostProcessor.applyTo(environment, SettingsFile.inAnyCase(), null);
         SettingsFile.report(environment, quiet -> {}, err::println);

@@ -56,10 +56,10 @@ public final class ReportTags {
         return number(value, 0, Integer.MAX_VALUE, 1);
     }
 
-    private static int number(@Nullable String value, int least, int most, int otherwise) {
+    private static int number(@Nullable String value, int min, int max, int otherwise) {
         try {
             int number = value == null ? otherwise : Integer.parseInt(value.strip());
-            return number >= least && number <= most ? number : otherwise;
+            return number >= min && number <= max ? number : otherwise;
         } catch (NumberFormatException e) {
             return otherwise;
         }

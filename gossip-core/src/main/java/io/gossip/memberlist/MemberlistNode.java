@@ -125,7 +125,7 @@ public final class MemberlistNode {
     public static MemberlistNode withDispatchedFilters(
             MemberlistConfig config,
             Environment environment,
-            MemberlistLayer.Upper upper,
+            MemberlistLayer.UpperLayer upper,
             EventDelegate watcher,
             Outbox outbox,
             MemberlistMetrics metrics) {
@@ -144,7 +144,7 @@ public final class MemberlistNode {
     MemberlistNode(
             MemberlistConfig config,
             Environment environment,
-            MemberlistLayer.Upper upper,
+            MemberlistLayer.UpperLayer upper,
             EventDelegate watcher,
             DelegateCalls calls,
             MemberlistMetrics reports) {

@@ -74,7 +74,7 @@ public final class Backlog<E, S> {
     private static final Logger log = LoggerFactory.getLogger(Backlog.class);
 
     private final LogLimiter limiter;
-    private final int most;
+    private final int max;
     private final Sums<E, S> sums;
     private final Consumer<E> tell;
 
@@ -87,7 +87,7 @@ public final class Backlog<E, S> {
     private long surplus;
 
     /** The most subjects that were known at a time, because they may all end at once, too. */
-    private int mostSubjects;
+    private int maxSubjects;
 
     /** By subject, the combined events beyond the maximum; null if there were none since they were last delivered. */
     private @Nullable Map<String, Sum<E, S>> added;
@@ -96,13 +96,13 @@ public final class Backlog<E, S> {
      * Creates an empty backlog.
      *
      * @param nanoTime the clock, for the log
-     * @param most how many events may wait separately
+     * @param max how many events may wait separately
      * @param sums combines further events
      * @param tell delivers an event to user code; must not throw
      */
-    public Backlog(LongSupplier nanoTime, int most, Sums<E, S> sums, Consumer<E> tell) {
+    public Backlog(LongSupplier nanoTime, int max, Sums<E, S> sums, Consumer<E> tell) {
         this.limiter = new LogLimiter(nanoTime);
-        this.most = most;
+        this.max = max;
         this.sums = sums;
         this.tell = tell;
     }
@@ -130,12 +130,12 @@ public final class Backlog<E, S> {
             } else {
                 known.put(subject, state);
             }
-            mostSubjects = Math.max(mostSubjects, known.size());
+            maxSubjects = Math.max(maxSubjects, known.size());
             if (added == null) {
                 if (sum == null) {
                     return false;
                 }
-                if (waiting < most) {
+                if (waiting < max) {
                     waiting++;
                     way.execute(() -> tellOne(sum));
                     return true;
@@ -150,7 +150,7 @@ public final class Backlog<E, S> {
                 added.put(subject, new Sum<>(told, sum));
             }
             separate = sum != null && before == null;
-            tooSlow = ++surplus > mostSubjects;
+            tooSlow = ++surplus > maxSubjects;
         }
         if (tooSlow) {
             limiter.log(
@@ -159,7 +159,7 @@ public final class Backlog<E, S> {
                     more -> log.warn(
                             "More than {} events are waiting, because the application is too slow; further events of each"
                                     + " member are combined into one ({} more like this)",
-                            most,
+                            max,
                             more));
         }
         return separate;

@@ -23,7 +23,7 @@ public final class Inbox {
     private static final Logger log = LoggerFactory.getLogger(Inbox.class);
 
     /** More time than closing the sockets ever takes. */
-    private static final Duration SHUTDOWN_LIMIT = Duration.ofSeconds(2);
+    private static final Duration SHUTDOWN_TIMEOUT = Duration.ofSeconds(2);
 
     /**
      * A working loop gives up earlier than the caller, by the limit divided by this number, so that it can still close
@@ -46,7 +46,7 @@ public final class Inbox {
      * @param shutdown closes the node on the loop, and then runs the callback; may be called several times
      */
     public Inbox(EventLoop loop, Outbox outbox, Consumer<Runnable> shutdown) {
-        this(loop, outbox, shutdown, SHUTDOWN_LIMIT);
+        this(loop, outbox, shutdown, SHUTDOWN_TIMEOUT);
     }
 
     Inbox(EventLoop loop, Outbox outbox, Consumer<Runnable> shutdown, Duration shutdownLimit) {

@@ -670,7 +670,7 @@ public final class SerfNode {
     }
 
     /** Lets memberlist and the rules about members reach the components that are created after them. */
-    private final class Callbacks implements MemberlistLayer.Upper, MemberLifecycle.Owner {
+    private final class Callbacks implements MemberlistLayer.UpperLayer, MemberLifecycle.Owner {
         @Override
         public CompositeDelegate delegates() {
             return delegates;

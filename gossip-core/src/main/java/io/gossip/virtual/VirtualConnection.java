@@ -1,6 +1,6 @@
 package io.gossip.virtual;
 
-import io.gossip.internal.Holdable;
+import io.gossip.internal.HoldableStream;
 import io.gossip.transport.Connection;
 import io.gossip.transport.ConnectionHandler;
 import io.gossip.transport.Transport;
@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * One end of a stream in a {@link VirtualNetwork}. Data arrives in order and without loss, but may be delayed and split into different
  * segments.
  */
-final class VirtualConnection implements Connection, Holdable {
+final class VirtualConnection implements Connection, HoldableStream {
 
     private static final long SECOND = 1_000_000_000;
 

@@ -102,12 +102,12 @@ public final class VirtualTransport implements Transport {
     /**
      * Limits the number of open inbound streams. Streams above the limit are closed at once.
      *
-     * @param most maximum number, one or more; initially unlimited
-     * @param mostPerSource maximum number from one IP address
+     * @param max maximum number, one or more; initially unlimited
+     * @param maxPerSource maximum number from one IP address
      */
-    public void inboundStreams(int most, int mostPerSource) {
-        maxStreams = most;
-        maxStreamsPerSource = mostPerSource;
+    public void inboundStreams(int max, int maxPerSource) {
+        maxStreams = max;
+        maxStreamsPerSource = maxPerSource;
     }
 
     /**

@@ -121,8 +121,8 @@ final class LzwEncoder {
 
     /** Every byte of input creates at most one string. */
     private void makeRoomFor(int inputLength) {
-        int most = Math.min(Lzw.TABLE_SIZE, Math.max(MIN_SLOTS / 2, inputLength));
-        slots = 2 * Integer.highestOneBit(2 * most - 1);
+        int max = Math.min(Lzw.TABLE_SIZE, Math.max(MIN_SLOTS / 2, inputLength));
+        slots = 2 * Integer.highestOneBit(2 * max - 1);
         hashShift = Integer.numberOfLeadingZeros(slots) + 1;
         if (slots > strings.length) {
             strings = new int[slots];

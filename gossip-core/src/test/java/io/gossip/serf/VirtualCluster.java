@@ -127,7 +127,7 @@ public final class VirtualCluster {
                 .seeds(List.of("10.0.0." + seedNumber))
                 .build();
         Environment environment = environment(name, "10.0.0." + number);
-        MemberlistLayer.Upper upper = new MemberlistLayer.Upper() {
+        MemberlistLayer.UpperLayer upper = new MemberlistLayer.UpperLayer() {
             @Override
             public CompositeDelegate delegates() {
                 return CompositeDelegate.none().withNode(delegate);

@@ -1,10 +1,10 @@
 package io.gossip.benchmarks.codecs;
 
-import io.gossip.benchmarks.common.Median;
 import io.gossip.CertifiedNames;
 import io.gossip.Gossip;
 import io.gossip.GossipBuilder;
 import io.gossip.GossipMemberlist;
+import io.gossip.benchmarks.common.Median;
 import io.gossip.memberlist.CompositeDelegate;
 import io.gossip.memberlist.Memberlist;
 import io.gossip.memberlist.NodeDelegate;

@@ -25,7 +25,7 @@ final class Cluster {
     static final int TIMEOUT_SECONDS = 10;
 
     private static final AtomicInteger nextPort = new AtomicInteger(20_000);
-    private static final int GROWTH_LIMIT_SECONDS = 45;
+    private static final int GROWTH_TIMEOUT_SECONDS = 45;
 
     private final Peer peer;
     private final List<Member> members = new ArrayList<>();
@@ -63,12 +63,12 @@ final class Cluster {
         Cluster cluster = new Cluster(peer);
         cluster.members.add(cluster.start(freePort(), 0));
         long start = System.nanoTime();
-        while (cluster.members.size() < size && secondsSince(start) < GROWTH_LIMIT_SECONDS) {
+        while (cluster.members.size() < size && secondsSince(start) < GROWTH_TIMEOUT_SECONDS) {
             cluster.add();
         }
-        if (!await(GROWTH_LIMIT_SECONDS - secondsSince(start), () -> cluster.isComplete(size))) {
+        if (!await(GROWTH_TIMEOUT_SECONDS - secondsSince(start), () -> cluster.isComplete(size))) {
             throw new IllegalStateException(
-                    size + " nodes have not found each other in " + GROWTH_LIMIT_SECONDS + " s");
+                    size + " nodes have not found each other in " + GROWTH_TIMEOUT_SECONDS + " s");
         }
         return cluster;
     }

@@ -13,7 +13,7 @@ import java.util.concurrent.Future;
 record DeployScenario(Peer peer, Records records) implements Scenario {
 
     private static final String NAME = "deploy";
-    private static final int LIMIT_SECONDS = 30;
+    private static final int TIMEOUT_SECONDS = 30;
 
     @Override
     public void run(int nodes, int tries) throws Exception {
@@ -56,7 +56,7 @@ record DeployScenario(Peer peer, Records records) implements Scenario {
                 return null;
             }));
         });
-        Cluster.await(LIMIT_SECONDS, () -> avoided.areOver() && offered.areOver());
+        Cluster.await(TIMEOUT_SECONDS, () -> avoided.areOver() && offered.areOver());
         for (Future<?> each : running) {
             each.get();
         }

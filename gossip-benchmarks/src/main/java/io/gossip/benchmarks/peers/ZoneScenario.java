@@ -13,7 +13,7 @@ record ZoneScenario(Peer peer, Records records) implements Scenario {
 
     private static final String NAME = "zone";
     private static final int CLUSTERS_AT_ONCE = 3;
-    private static final int LIMIT_SECONDS = 60;
+    private static final int TIMEOUT_SECONDS = 60;
 
     private record Loss(int attempt, Cluster survivors, List<Integer> silent, Delays avoided, Delays failed) {}
 
@@ -30,7 +30,7 @@ record ZoneScenario(Peer peer, Records records) implements Scenario {
                 Thread.sleep(ThreadLocalRandom.current().nextInt(3_000, 4_000));
                 losses.add(loseAThird(first + i, clusters.get(i)));
             }
-            Cluster.await(LIMIT_SECONDS, () -> losses.stream().allMatch(loss -> loss.failed.areOver()));
+            Cluster.await(TIMEOUT_SECONDS, () -> losses.stream().allMatch(loss -> loss.failed.areOver()));
             losses.forEach(loss -> record(nodes, loss));
             for (Cluster cluster : clusters) {
                 cluster.stop();

@@ -72,7 +72,7 @@ public final class ClassPreloader {
                 .framing(FramingConfig.plain().withCompressors(List.of(Compressor.named("deflate"))))
                 .build();
         SecureRandom random = new SecureRandom();
-        EventLoop loop = new Now();
+        EventLoop loop = new InlineEventLoop();
         Disconnected nothing = new Disconnected(loop, address);
         Environment environment = new Environment(loop, nothing, nothing, random, random, Runnable::run);
         SerfConfig config = SerfConfig.builder(memberlist).build();
@@ -96,7 +96,7 @@ public final class ClassPreloader {
     }
 
     /** Runs tasks at once, and timers never. */
-    private static final class Now implements EventLoop {
+    private static final class InlineEventLoop implements EventLoop {
 
         @Override
         public long nanoTime() {

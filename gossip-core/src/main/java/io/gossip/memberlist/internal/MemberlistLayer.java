@@ -21,7 +21,7 @@ import org.slf4j.Logger;
 public interface MemberlistLayer {
 
     /** What memberlist needs of the layer above it. It calls these methods only after its start, so that layer can be created second. */
-    interface Upper {
+    interface UpperLayer {
         /** The delegates; the same ones each time. */
         CompositeDelegate delegates();
 

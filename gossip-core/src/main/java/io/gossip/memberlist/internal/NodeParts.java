@@ -129,7 +129,7 @@ public final class NodeParts implements Transport.Handler, MemberlistLayer {
     public NodeParts(
             MemberlistConfig config,
             Environment environment,
-            Upper upper,
+            UpperLayer upper,
             EventDelegate watcher,
             DelegateCalls calls,
             MemberlistMetrics reports) {

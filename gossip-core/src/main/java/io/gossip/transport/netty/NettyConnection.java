@@ -2,7 +2,7 @@ package io.gossip.transport.netty;
 
 import io.gossip.internal.Access;
 import io.gossip.internal.ConnectListener;
-import io.gossip.internal.Holdable;
+import io.gossip.internal.HoldableStream;
 import io.gossip.runtime.Timer;
 import io.gossip.transport.Connection;
 import io.gossip.transport.ConnectionHandler;
@@ -46,7 +46,7 @@ import org.slf4j.LoggerFactory;
  * streams. What is queued for it is still sent.
  */
 @SuppressWarnings("FutureReturnValueIgnored") // channelInactive() reports the result of a close
-final class NettyConnection extends InboundHandler implements Connection, Holdable, Access.Source {
+final class NettyConnection extends InboundHandler implements Connection, HoldableStream, Access.Source {
 
     private static final Logger log = LoggerFactory.getLogger(NettyConnection.class);
 

@@ -119,7 +119,7 @@ class ClassPreloaderIT {
     @Test
     void startPreloadsClasses(@TempDir Path directory) throws IOException, InterruptedException {
         assertThat(classesLoadedBy(PlainStart.class, directory))
-                .contains("io.gossip.internal.preload.ClassPreloader$Now");
+                .contains("io.gossip.internal.preload.ClassPreloader$InlineEventLoop");
     }
 
     @Test

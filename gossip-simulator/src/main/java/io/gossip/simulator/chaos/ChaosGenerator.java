@@ -49,8 +49,9 @@ import java.util.function.Function;
 import java.util.random.RandomGenerator;
 
 /**
- * Draws random scripts of all kinds of faults but those that {@link StoryGenerator} adds. Common ones are more likely, and several may overlap. Every fault ends before the script
- * does, and at most half of the processes are killed for good.
+ * Draws random scripts of all kinds of faults but those that {@link StoryGenerator} adds. Common ones are more likely,
+ * and several may overlap. Every fault ends before the script does, and at most half of the processes are killed for
+ * good.
  */
 public final class ChaosGenerator {
 

@@ -59,12 +59,12 @@ public record ChaosRun(long seed, int nodes, FaultScript script, ChaosSettings s
      * {@return a random run, which is the same for the same arguments}
      *
      * @param seed determines the number of nodes, the faults and the settings
-     * @param most maximum number of nodes, 3 or more
+     * @param max maximum number of nodes, 3 or more
      * @param length until when all faults have ended
      */
-    public static ChaosRun drawn(long seed, int most, Duration length) {
+    public static ChaosRun drawn(long seed, int max, Duration length) {
         RandomGenerator random = new Chance(seed).stream("chaos");
-        int nodes = nodes(random, most);
+        int nodes = nodes(random, max);
         FaultScript script = new ChaosGenerator().script(random, nodes, length);
         return new ChaosRun(seed, nodes, script, ChaosSettings.drawn(seed, script));
     }
@@ -73,20 +73,20 @@ public record ChaosRun(long seed, int nodes, FaultScript script, ChaosSettings s
      * {@return a random run with catalogs, which has a past and outages during which more goes wrong}
      *
      * @param seed determines the number of nodes and the faults
-     * @param most maximum number of nodes, 3 or more
+     * @param max maximum number of nodes, 3 or more
      * @param length how long a short outage lasts at most; the past and long outages take up to ten times as long
      */
-    public static ChaosRun drawnWithCatalogs(long seed, int most, Duration length) {
+    public static ChaosRun drawnWithCatalogs(long seed, int max, Duration length) {
         RandomGenerator random = new Chance(seed).stream("catalogs");
-        int nodes = random.nextInt(PAIRS) == 0 ? 2 : nodes(random, most);
-        FaultScript script = new StoryGenerator(random, nodes, most, length).script();
+        int nodes = random.nextInt(PAIRS) == 0 ? 2 : nodes(random, max);
+        FaultScript script = new StoryGenerator(random, nodes, max, length).script();
         boolean atOnce = script.faults().get(0).at().isZero();
         return new ChaosRun(seed, nodes, script, ChaosSettings.ofPods(script, atOnce));
     }
 
     /** Small clusters take less time, and have more special cases. */
-    private static int nodes(RandomGenerator random, int most) {
-        return 3 + (int) ((most - 2) * StrictMath.pow(random.nextDouble(), 2));
+    private static int nodes(RandomGenerator random, int max) {
+        return 3 + (int) ((max - 2) * StrictMath.pow(random.nextDouble(), 2));
     }
 
     /**

@@ -28,17 +28,17 @@ record RandomParameters(RandomGenerator random, int nodes) {
     }
 
     /** Whole percent, with all orders of magnitude equally likely. */
-    double share(double least, double most) {
-        return Math.rint(100 * logUniform(least, most)) / 100;
+    double share(double min, double max) {
+        return Math.rint(100 * logUniform(min, max)) / 100;
     }
 
     /** Milliseconds, with all orders of magnitude equally likely. */
-    Duration time(int leastMillis, int mostMillis) {
-        return Duration.ofMillis((long) logUniform(leastMillis, mostMillis));
+    Duration time(int minMillis, int maxMillis) {
+        return Duration.ofMillis((long) logUniform(minMillis, maxMillis));
     }
 
-    private double logUniform(double least, double most) {
-        return least * StrictMath.exp(random.nextDouble() * StrictMath.log(most / least));
+    private double logUniform(double min, double max) {
+        return min * StrictMath.exp(random.nextDouble() * StrictMath.log(max / min));
     }
 
     /** Usually few hosts, sometimes many. */

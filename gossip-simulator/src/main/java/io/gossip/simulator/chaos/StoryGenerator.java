@@ -24,7 +24,8 @@ import java.util.stream.Stream;
 
 /**
  * Draws the script of a run with catalogs. Faults that are drawn independently would rarely meet, so it has an order: a past of deployments and
- * crashes, and then outages or {@linkplain StoryKind stories with one theme} during which more happens. In some runs the instances of an agent keep changing, and streams have a cost.
+ * crashes, and then outages or {@linkplain StoryKind stories with one theme} during which more happens. In some runs
+ * the instances of an agent keep changing, and streams have a cost.
  */
 final class StoryGenerator {
 
@@ -49,18 +50,18 @@ final class StoryGenerator {
     };
 
     private final RandomParameters draw;
-    private final int most;
+    private final int max;
     private final int shortMillis;
     private final List<TimedFault> faults = new ArrayList<>();
 
     private Duration now = Duration.ofSeconds(1);
 
     /**
-     * @param most to how many nodes the cluster may grow
+     * @param max to how many nodes the cluster may grow
      * @param length how long a short outage lasts at most; a second to a day
      */
-    StoryGenerator(RandomGenerator random, int nodes, int most, Duration length) {
-        this.most = most;
+    StoryGenerator(RandomGenerator random, int nodes, int max, Duration length) {
+        this.max = max;
         this.draw = new RandomParameters(random, nodes);
         this.shortMillis = (int) length.toMillis();
     }
@@ -123,7 +124,7 @@ final class StoryGenerator {
     }
 
     private Duration kind() {
-        List<TimedFault> story = draw.oneOf(KINDS).faults(draw, most, now);
+        List<TimedFault> story = draw.oneOf(KINDS).faults(draw, max, now);
         faults.addAll(story);
         return new FaultScript(story).length();
     }

@@ -46,11 +46,11 @@ enum StoryKind {
     /**
      * Draws a story of this kind.
      *
-     * @param most to how many nodes the cluster may grow
+     * @param max to how many nodes the cluster may grow
      * @param at when the story begins
      */
-    List<TimedFault> faults(RandomParameters draw, int most, Duration at) {
-        return FaultScript.parse(text(draw, Math.max(1, Math.min(MAX_GUESTS, most - draw.nodes())))).faults().stream()
+    List<TimedFault> faults(RandomParameters draw, int max, Duration at) {
+        return FaultScript.parse(text(draw, Math.max(1, Math.min(MAX_GUESTS, max - draw.nodes())))).faults().stream()
                 .map(timed -> new TimedFault(at.plus(timed.at()), timed.lasts(), timed.fault()))
                 .toList();
     }

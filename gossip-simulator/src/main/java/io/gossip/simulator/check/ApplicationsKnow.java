@@ -13,7 +13,7 @@ import java.util.TreeMap;
 public final class ApplicationsKnow implements Deadline {
 
     /** Tasks that wait for an application need only the moment that they take to run. */
-    private static final Duration LIMIT = Duration.ofSeconds(1);
+    private static final Duration TIMEOUT = Duration.ofSeconds(1);
 
     private final Duration busy;
 
@@ -33,7 +33,7 @@ public final class ApplicationsKnow implements Deadline {
 
     @Override
     public Duration limit(Budget budget) {
-        return busy.plus(LIMIT);
+        return busy.plus(TIMEOUT);
     }
 
     @Override

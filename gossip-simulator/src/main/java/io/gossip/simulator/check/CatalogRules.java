@@ -15,8 +15,8 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The rules about what callers see, for a simulation of pods. {@link Departures} checks {@link Safety#S35}, and {@link DeadCalls}
- * checks {@link Liveness#L20}.
+ * The rules about what callers see, for a simulation of pods. {@link DepartureRules} checks {@link Safety#S35}, and
+ * {@link DeadCalls} checks {@link Liveness#L20}.
  *
  * <p>{@link Liveness#L19} is checked in each pause between faults, and after the last one. From {@link #RECOVERY} after the beginning of the
  * pause to its end, every pod offers each instance that serves, avoids none of them, and offers no other. What is part of normal operation
@@ -45,7 +45,7 @@ public final class CatalogRules implements SimulationListener {
     private final Simulation simulation;
     private final Checker checker;
     private final Pods pods;
-    private final Departures departures;
+    private final DepartureRules departures;
     private final Predicate<Fault> isNormal;
     private final Duration recovery;
     private final Duration freshness;
@@ -79,7 +79,7 @@ public final class CatalogRules implements SimulationListener {
         this.simulation = simulation;
         this.checker = checker;
         this.pods = simulation.withPods();
-        this.departures = new Departures(checker, pods);
+        this.departures = new DepartureRules(checker, pods);
         this.isNormal = isNormal;
         this.recovered = recovered;
         this.recovery = RECOVERY.multipliedBy(stretch);

@@ -17,7 +17,7 @@ final class ClusterSizeCounter implements SimulationListener {
     private final Simulation simulation;
     private final Checker checker;
     private int running;
-    private int most;
+    private int max;
     private int endedAtOnce;
     private Duration lastEnd = Duration.ZERO;
 
@@ -35,7 +35,7 @@ final class ClusterSizeCounter implements SimulationListener {
 
     @Override
     public void begun(Life life) {
-        most = Math.max(most, ++running);
+        max = Math.max(max, ++running);
         if (life.number() == CRASH_LOOP) {
             checker.count("pod started for the tenth time");
         }
@@ -49,7 +49,7 @@ final class ClusterSizeCounter implements SimulationListener {
         if (life.name().startsWith(Pods.JOB)) {
             checker.count("job ended");
         }
-        if (running == FEW && most >= MANY) {
+        if (running == FEW && max >= MANY) {
             checker.count("shrunk from 100 pods to 3");
         }
         if (running == FEW && endedAtOnce > 9 * FEW) {

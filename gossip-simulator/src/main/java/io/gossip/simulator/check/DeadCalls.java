@@ -36,10 +36,10 @@ final class DeadCalls implements SimulationListener {
 
     private final Simulation simulation;
     private final Checker checker;
-    private final Departures departures;
+    private final DepartureRules departures;
     private final Map<Life, Watched> watched = new HashMap<>();
 
-    DeadCalls(Simulation simulation, Checker checker, Departures departures) {
+    DeadCalls(Simulation simulation, Checker checker, DepartureRules departures) {
         this.simulation = simulation;
         this.checker = checker;
         this.departures = departures;

@@ -199,16 +199,16 @@ public record LiveCluster(
         return Duration.ofNanos((long) (millis * NANOS_PER_MILLI));
     }
 
-    private static double number(Map<?, ?> object, String field, long most) {
+    private static double number(Map<?, ?> object, String field, long max) {
         String text = String.valueOf(object.get(field));
         try {
             double value = Double.parseDouble(text);
-            if (value >= 0 && value <= most) {
+            if (value >= 0 && value <= max) {
                 return value;
             }
         } catch (NumberFormatException e) {
             // reported below
         }
-        throw new IllegalArgumentException("'" + field + "' is " + text + ", but must be from 0 to " + most);
+        throw new IllegalArgumentException("'" + field + "' is " + text + ", but must be from 0 to " + max);
     }
 }

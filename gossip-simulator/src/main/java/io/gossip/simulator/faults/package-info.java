@@ -18,7 +18,8 @@
  * <p>Hosts are chosen when the fault begins, among those with a running process.
  *
  * <p>To add a fault, write a record with a {@code Syntax}, list it in {@code RecordText.FAULTS}, give it a weight in
- * {@code ChaosGenerator} or {@code StoryGenerator}, and let {@code FaultParserTest} update the manual. A test fails if one of these steps is missing.
+ * {@code ChaosGenerator} or {@code StoryGenerator}, and let {@code FaultParserTest} update the manual. A test fails if
+ * one of these steps is missing.
  */
 @NullMarked
 package io.gossip.simulator.faults;

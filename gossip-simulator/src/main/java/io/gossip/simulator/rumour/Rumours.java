@@ -33,7 +33,7 @@ import java.util.random.RandomGenerator;
 public record Rumours(int nodes, double loss, int count, Timing timing, long seed) {
 
     /** Long enough for gossip to end. Push/pull is switched off, because it would hide which nodes gossip missed. */
-    private static final Duration LIMIT = Duration.ofSeconds(10);
+    private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
     /**
      * Checks the values.
@@ -95,7 +95,7 @@ public record Rumours(int nodes, double loss, int count, Timing timing, long see
         long packetsBefore = simulation.network().packetsSent();
         Subscription listening = simulation.listen(hearing);
         origin.updateMeta(rumour);
-        simulation.advance(LIMIT);
+        simulation.advance(TIMEOUT);
         listening.close();
         return new Spread(
                 simulation.hosts().size() - 1,

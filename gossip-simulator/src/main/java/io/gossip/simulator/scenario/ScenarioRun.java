@@ -13,7 +13,7 @@ import java.util.Map;
 final class ScenarioRun {
 
     /** The script starts after this time even if the cluster has not formed. */
-    private static final Duration FORMING_LIMIT = Duration.ofMinutes(5);
+    private static final Duration FORMING_TIMEOUT = Duration.ofMinutes(5);
 
     private static final Duration MIN_STEP = Duration.ofMillis(100);
 
@@ -63,7 +63,7 @@ final class ScenarioRun {
         for (int i = 0; i < scenario.nodes(); i++) {
             simulation.addHost().start(simulation.host(0));
         }
-        while (!statistics.agreed() && simulation.elapsed().compareTo(FORMING_LIMIT) < 0) {
+        while (!statistics.agreed() && simulation.elapsed().compareTo(FORMING_TIMEOUT) < 0) {
             simulation.advance(MIN_STEP);
             statistics.sample();
             progress.forming(simulation.elapsed(), statistics.agreement());

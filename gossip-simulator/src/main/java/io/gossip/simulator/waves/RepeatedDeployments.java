@@ -32,12 +32,12 @@ final class RepeatedDeployments {
     /** The heap that this JVM uses. The serial collector leaves some garbage in place, except in every fourth collection. */
     static long usedHeap() {
         Runtime runtime = Runtime.getRuntime();
-        long least = Long.MAX_VALUE;
+        long min = Long.MAX_VALUE;
         for (int i = 0; i < 4; i++) {
             System.gc();
-            least = Math.min(least, runtime.totalMemory() - runtime.freeMemory());
+            min = Math.min(min, runtime.totalMemory() - runtime.freeMemory());
         }
-        return least;
+        return min;
     }
 
     /** Runs so many deployments of a fifth of the members. */

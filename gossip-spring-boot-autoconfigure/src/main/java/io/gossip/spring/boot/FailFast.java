@@ -9,7 +9,7 @@ import java.util.List;
 final class FailFast {
 
     /** The timeouts of the node's profile end the attempt earlier. */
-    private static final Duration LIMIT = Duration.ofMinutes(5);
+    private static final Duration TIMEOUT = Duration.ofMinutes(5);
 
     private FailFast() {}
 
@@ -23,7 +23,7 @@ final class FailFast {
             return;
         }
         List<String> seeds = properties.seeds();
-        node.firstJoin(LIMIT).join().ifPresent(reason -> {
+        node.firstJoin(TIMEOUT).join().ifPresent(reason -> {
             throw new ConfigurationException(
                     "gossip.seeds",
                     seeds == null ? "not set" : seeds,

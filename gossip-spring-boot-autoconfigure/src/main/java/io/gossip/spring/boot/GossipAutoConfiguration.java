@@ -91,7 +91,7 @@ import org.springframework.core.metrics.StartupStep;
 public final class GossipAutoConfiguration {
 
     /** Look-ups wait for the first join until the node has run for this long. */
-    private static final Duration FIRST_JOIN_LIMIT = Duration.ofSeconds(5);
+    private static final Duration FIRST_JOIN_TIMEOUT = Duration.ofSeconds(5);
 
     /**
      * Accepts values with blanks or quotes around them, and metadata in environment variables. Static, or this bean
@@ -321,7 +321,7 @@ public final class GossipAutoConfiguration {
             RemoteLists remote) {
         return new InstanceSources(Map.of(
                 Kind.EMERGENCY_FILE, emergency,
-                Kind.CATALOG, new CatalogSource(catalog, () -> node.firstJoin(FIRST_JOIN_LIMIT)),
+                Kind.CATALOG, new CatalogSource(catalog, () -> node.firstJoin(FIRST_JOIN_TIMEOUT)),
                 Kind.KEPT_LISTS, kept,
                 Kind.LOCAL_PROCESS, local,
                 Kind.REMOTE_CLUSTER, remote));

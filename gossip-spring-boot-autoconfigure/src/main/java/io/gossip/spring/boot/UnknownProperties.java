@@ -2,7 +2,7 @@ package io.gossip.spring.boot;
 
 import io.gossip.keyring.KeyText;
 import io.gossip.runtime.ConfigurationException;
-import io.gossip.spring.boot.internal.OwnPrefix;
+import io.gossip.spring.boot.internal.OwnPrefixMarker;
 import io.gossip.spring.boot.internal.migration.MigrationProperties;
 import java.io.IOException;
 import java.io.InputStream;
@@ -38,8 +38,8 @@ import org.springframework.core.env.SystemEnvironmentPropertySource;
  * <p>Other libraries, and the application, may also have properties that start with {@code gossip}. So a name is
  * reported only if it resembles one of our properties or is in one of our groups, and if no library on the class path
  * describes it. Environment variables are reported only if misspelled, because Kubernetes adds variables such as
- * {@code GOSSIP_PORT} for a service named {@code gossip}. The agent {@linkplain OwnPrefix has the prefix to itself}, so there
- * every unknown name is reported, unless it is that of a variable.
+ * {@code GOSSIP_PORT} for a service named {@code gossip}. The agent {@linkplain OwnPrefixMarker has the prefix to
+ * itself}, so there every unknown name is reported, unless it is that of a variable.
  *
  * <p>A name stops the start only if it is clearly meant to turn on encryption. A word in common is not enough.
  */
@@ -126,7 +126,7 @@ final class UnknownProperties {
 
     private Optional<String> ruledOut(ConfigurationPropertyName name, Environment environment) {
         boolean known = ours.contains(name) || collections.stream().anyMatch(property -> property.isAncestorOf(name));
-        return !known && OwnPrefix.rulesOut(environment, name) ? Optional.of(noEffect(name)) : Optional.empty();
+        return !known && OwnPrefixMarker.rulesOut(environment, name) ? Optional.of(noEffect(name)) : Optional.empty();
     }
 
     private static String noEffect(ConfigurationPropertyName name) {

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import io.gossip.runtime.ConfigurationException;
-import io.gossip.spring.boot.internal.OwnPrefix;
+import io.gossip.spring.boot.internal.OwnPrefixMarker;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -202,7 +202,7 @@ class UnknownPropertiesTest {
 
     private static List<String> findAsOwner(PropertySource<?> source) {
         StandardEnvironment environment = environment(source);
-        OwnPrefix.claim(environment, name -> name.toString().equals("gossip.own"));
+        OwnPrefixMarker.claim(environment, name -> name.toString().equals("gossip.own"));
         return UnknownProperties.find(environment, false);
     }
 

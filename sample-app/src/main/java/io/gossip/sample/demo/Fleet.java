@@ -28,7 +28,7 @@ final class Fleet implements OwnProcesses, DisposableBean {
     private final List<String> command;
     private final Timeline timeline;
     private final PrintStream out;
-    private final Duration patience;
+    private final Duration stopTimeout;
     private final Map<String, ChildProcess> processes = new LinkedHashMap<>();
     private boolean closed;
 
@@ -38,13 +38,13 @@ final class Fleet implements OwnProcesses, DisposableBean {
      * @param command command that starts an inventory
      * @param timeline records when processes start and end
      * @param out where to print the output of the processes
-     * @param patience how long to wait for a process to stop before it is killed
+     * @param stopTimeout how long to wait for a process to stop before it is killed
      */
-    Fleet(List<String> command, Timeline timeline, PrintStream out, Duration patience) {
+    Fleet(List<String> command, Timeline timeline, PrintStream out, Duration stopTimeout) {
         this.command = command;
         this.timeline = timeline;
         this.out = out;
-        this.patience = patience;
+        this.stopTimeout = stopTimeout;
     }
 
     /** Starts an inventory. Returns empty if the maximum is reached or this process is shutting down. */
@@ -103,10 +103,10 @@ final class Fleet implements OwnProcesses, DisposableBean {
     @Override
     public void destroy() throws InterruptedException {
         stopAll();
-        long deadline = System.nanoTime() + patience.toNanos();
+        long deadline = System.nanoTime() + stopTimeout.toNanos();
         for (ChildProcess child : remaining()) {
             if (!child.awaitExit(deadline - System.nanoTime())) {
-                log.warn("{} did not stop within {} s; killing it", child.name(), patience.toSeconds());
+                log.warn("{} did not stop within {} s; killing it", child.name(), stopTimeout.toSeconds());
                 child.kill();
             }
         }

@@ -1,7 +1,7 @@
 package io.gossip.benchmarks.failover;
 
-import io.gossip.benchmarks.common.Polling;
 import io.gossip.benchmarks.common.Child;
+import io.gossip.benchmarks.common.Polling;
 import io.gossip.benchmarks.common.Processes;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -210,10 +210,10 @@ public final class Downloads {
      *
      * @return their fingerprints
      */
-    public List<Bytes> received(Bytes list, int most) {
+    public List<Bytes> received(Bytes list, int max) {
         List<Bytes> fingerprints = new ArrayList<>();
         ByteBuffer in = list.asBuffer();
-        while (!stopped && fingerprints.size() < most && in.remaining() > Short.BYTES) {
+        while (!stopped && fingerprints.size() < max && in.remaining() > Short.BYTES) {
             int length = in.getShort() & 0xFFFF;
             if (length == 0 || length > Math.min(in.remaining(), Pages.MAX_BYTES)) {
                 break;

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 @Internal
 public final class PageQuery {
 
-    private static final Duration LIMIT = Duration.ofSeconds(3);
+    private static final Duration TIMEOUT = Duration.ofSeconds(3);
 
     private PageQuery() {}
 
@@ -45,7 +45,7 @@ public final class PageQuery {
         Answers answers = new Answers(wanted);
         Downloads downloads = new Downloads(config, loop, () -> streams, answers);
         loop.execute(() -> {
-            Timer limit = loop.schedule(LIMIT.toNanos(), answers::end);
+            Timer limit = loop.schedule(TIMEOUT.toNanos(), answers::end);
             answers.stop = () -> {
                 limit.cancel();
                 downloads.stop();

@@ -205,7 +205,7 @@ public final class DelegateInvoker {
 
     /** Delivers a user message. */
     public void deliver(InetSocketAddress source, Bytes payload) {
-        hear(source, "user message", payload, () -> delegates.get().node().messageReceived(payload, source));
+        handle(source, "user message", payload, () -> delegates.get().node().messageReceived(payload, source));
     }
 
     /**
@@ -224,7 +224,7 @@ public final class DelegateInvoker {
 
     /** Delivers the application state that the other node added to a push/pull. */
     public void mergeRemoteState(InetSocketAddress source, Bytes state, boolean join) {
-        hear(source, "application state", state, () -> delegates.get().node().mergeRemoteState(state, join));
+        handle(source, "application state", state, () -> delegates.get().node().mergeRemoteState(state, join));
     }
 
     /** The payload for an ack: the latest available answer, because a ping never waits. */
@@ -280,9 +280,9 @@ public final class DelegateInvoker {
         return true;
     }
 
-    private void hear(InetSocketAddress source, String what, Bytes content, Hearing hearing) {
+    private void handle(InetSocketAddress source, String what, Bytes content, InputHandler handler) {
         boolean asked = calls.ask(
-                new Question<Optional<WireException>>(NODE, content.length(), hearing::complaint, Optional.empty()),
+                new Question<Optional<WireException>>(NODE, content.length(), handler::complaint, Optional.empty()),
                 complaint -> complaint.ifPresent(why -> badInput.rejected(source, why)));
         if (!asked) {
             badInput.refused(source, what, "the application is too slow");
@@ -327,13 +327,13 @@ public final class DelegateInvoker {
     }
 
     /** User code that may reject its input. */
-    private interface Hearing {
+    private interface InputHandler {
 
-        void hear() throws WireException;
+        void handle() throws WireException;
 
         default Optional<WireException> complaint() {
             try {
-                hear();
+                handle();
                 return Optional.empty();
             } catch (WireException e) {
                 return Optional.of(e);

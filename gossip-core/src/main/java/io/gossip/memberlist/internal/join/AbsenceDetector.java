@@ -116,19 +116,19 @@ public final class AbsenceDetector {
         if (!isOutOfDate()) {
             then.accept(table.entries());
         } else {
-            new Census(then).start();
+            new MemberSearch(then).start();
         }
     }
 
     /** Calls all members, and waits for their answers for a limited time. */
-    private final class Census {
+    private final class MemberSearch {
 
         private final Consumer<List<MemberEntry>> then;
         private final Timer limit = loop.schedule(SEARCH_INTERVALS * intervalNanos, this::end);
         private int open = 1;
         private boolean ended;
 
-        Census(Consumer<List<MemberEntry>> then) {
+        MemberSearch(Consumer<List<MemberEntry>> then) {
             this.then = then;
         }
 

@@ -137,9 +137,9 @@ record KeyGreeting(List<Entry> entries, boolean detailed) {
         return new Entry(Bytes.of(key), State.values()[state], ageMillis, until, authorities);
     }
 
-    private static int count(ByteBuffer in, int most, String what) throws WireException {
+    private static int count(ByteBuffer in, int max, String what) throws WireException {
         int count = in.get() & 0xFF;
-        if (count > most) {
+        if (count > max) {
             throw new WireException(Reason.TOO_LARGE, count + " " + what);
         }
         return count;

@@ -20,8 +20,9 @@ import org.jspecify.annotations.Nullable;
  * Searches for the rest of a mass failure, such as the loss of a zone. Failed members miss their turns to probe, so some of them would go
  * unnoticed for many seconds.
  *
- * <p>When many members are suspected, each node pings its successors in the {@link MemberRing}, one after another, until two have answered. So
- * two nodes look at every member, whatever their clocks say, for two or three pings each. Those that did not answer get an ordinary probe.
+ * <p>When many members are suspected, each node pings its successors in the {@link MemberRing}, one after another,
+ * until two have answered. So two nodes look at every member, whatever their clocks say, for two or three pings each.
+ * Those that did not answer get an ordinary probe.
  *
  * <p>That probe waits until a later successor has answered promptly. A node that is slow or cut off gets no such answer, and would otherwise
  * suspect a dozen healthy members at once. A node searches seldom and not far, so that an overloaded cluster is not flooded.

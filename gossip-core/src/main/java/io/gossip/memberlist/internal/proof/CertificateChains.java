@@ -108,8 +108,8 @@ public final class CertificateChains implements Downloads.User {
     }
 
     /** See {@link Downloads#received}. */
-    List<Bytes> received(Bytes list, int most) {
-        return downloads.received(list, most);
+    List<Bytes> received(Bytes list, int max) {
+        return downloads.received(list, max);
     }
 
     @Override

@@ -1,6 +1,6 @@
 /**
- * Tells operators about problems: warnings, rejected input and metrics. Start at {@code BadInputReporter}, which counts and logs what a node
- * drops.
+ * Tells operators about problems: warnings, rejected input and metrics. Start at {@code BadInputReporter}, which counts
+ * and logs what a node drops.
  */
 @NullMarked
 package io.gossip.memberlist.internal.report;

@@ -22,7 +22,7 @@ public final class HelperSelection {
 
     private final EventLoop loop;
     private final MemberTable table;
-    private final int mostProven;
+    private final int maxProven;
     private List<MemberEntry> proven = List.of();
     private @Nullable MemberEntry pinger;
     private long pingedAt;
@@ -30,7 +30,7 @@ public final class HelperSelection {
     public HelperSelection(MemberlistConfig config, EventLoop loop, MemberTable table) {
         this.loop = loop;
         this.table = table;
-        this.mostProven = Math.max(0, config.probing().indirectChecks() - 1);
+        this.maxProven = Math.max(0, config.probing().indirectChecks() - 1);
     }
 
     /** Chooses up to {@code count} live members other than this node and the target. */
@@ -57,7 +57,7 @@ public final class HelperSelection {
     /** Called when a target has answered after these helpers had confirmed their requests, in this order. */
     public void helped(List<MemberEntry> witnesses) {
         if (!witnesses.isEmpty()) {
-            proven = List.copyOf(witnesses.subList(Math.max(0, witnesses.size() - mostProven), witnesses.size()));
+            proven = List.copyOf(witnesses.subList(Math.max(0, witnesses.size() - maxProven), witnesses.size()));
         }
     }
 

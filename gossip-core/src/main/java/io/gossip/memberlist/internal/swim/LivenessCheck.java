@@ -133,8 +133,8 @@ public final class LivenessCheck {
     }
 
     private void startWaiting() {
-        int most = keyIsNew.getAsBoolean() ? MAX_OPEN_WITH_NEW_KEY : MAX_OPEN;
-        while (open.size() < most && !waiting.isEmpty()) {
+        int max = keyIsNew.getAsBoolean() ? MAX_OPEN_WITH_NEW_KEY : MAX_OPEN;
+        while (open.size() < max && !waiting.isEmpty()) {
             waiting.remove().start();
         }
     }

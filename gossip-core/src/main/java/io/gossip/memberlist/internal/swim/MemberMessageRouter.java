@@ -18,9 +18,10 @@ import java.util.List;
 import java.util.function.BooleanSupplier;
 
 /**
- * Routes what other nodes say about members, by gossip or in their states. Messages about this node go to {@link OwnState}, and all others
- * to {@link Membership}. An announcement may first have to wait for its {@linkplain Proofs proof}, for the {@linkplain AdmissionCheck consent} of the
- * application, or until its node has {@linkplain StateReconciler answered}.
+ * Routes what other nodes say about members, by gossip or in their states. Messages about this node go to
+ * {@link OwnState}, and all others to {@link Membership}. An announcement may first have to wait for its
+ * {@linkplain Proofs proof}, for the {@linkplain AdmissionCheck consent} of the application, or until its node has
+ * {@linkplain StateReconciler answered}.
  */
 public final class MemberMessageRouter {
 

@@ -1,6 +1,6 @@
 package io.gossip.memberlist.internal.watch;
 
-import io.gossip.internal.Holdable;
+import io.gossip.internal.HoldableStream;
 import io.gossip.memberlist.internal.report.BadInputReporter;
 import io.gossip.runtime.EventLoop;
 import io.gossip.runtime.Timer;
@@ -42,7 +42,7 @@ public final class HeldStreams {
 
     /** Returns the handler of the stream from now on, or null if there is no room or its transport cannot hold it. */
     public @Nullable ConnectionHandler hold(Connection stream) {
-        if (streams >= MAX_STREAMS || !(stream instanceof Holdable holdable)) {
+        if (streams >= MAX_STREAMS || !(stream instanceof HoldableStream holdable)) {
             return null;
         }
         holdable.hold();

@@ -144,7 +144,7 @@ final class Watch implements WatchStream.Listener {
         stream = new WatchStream(tools, member.name, this);
         if (knock) {
             stream.knock(address.socketAddress());
-            connectAfter(2 * doubt.patienceNanos());
+            connectAfter(2 * doubt.answerTimeoutNanos());
         } else {
             stream.open(address.socketAddress());
         }
@@ -237,14 +237,14 @@ final class Watch implements WatchStream.Listener {
     private final class Doubt implements PendingAcks.Listener {
 
         private final Runnable pingTask = this::keepPinging;
-        private final Runnable verdictTask = this::patienceEnded;
+        private final Runnable verdictTask = this::onAnswerTimeout;
         private final Runnable lastLookTask = this::lookOnceMore;
         private boolean raised;
         private long since;
         private long sequence;
         private long betweenPingsNanos;
         private Timer nextPing = NO_TIMER;
-        private @Nullable Timer patience;
+        private @Nullable Timer answerTimer;
         private boolean triedAgain;
 
         void raise() {
@@ -252,7 +252,7 @@ final class Watch implements WatchStream.Listener {
             raised = true;
             since = loop.nanoTime();
             sequence = node.pendingAcks().newNumber();
-            betweenPingsNanos = patienceNanos();
+            betweenPingsNanos = answerTimeoutNanos();
             node.pendingAcks().register(sequence, this);
             keepPinging();
         }
@@ -267,8 +267,8 @@ final class Watch implements WatchStream.Listener {
         }
 
         void connecting() {
-            if (raised && patience == null) {
-                patience = loop.schedule(patienceNanos(), lastLookTask);
+            if (raised && answerTimer == null) {
+                answerTimer = loop.schedule(answerTimeoutNanos(), lastLookTask);
             }
         }
 
@@ -285,8 +285,8 @@ final class Watch implements WatchStream.Listener {
             } else if (raised) {
                 ping();
                 stopWaiting();
-                long lateNanos = Math.max(0, loop.nanoTime() - since - patienceNanos());
-                patience = loop.schedule(patienceNanos() + Math.min(2 * lateNanos, PAUSE_NANOS), lastLookTask);
+                long lateNanos = Math.max(0, loop.nanoTime() - since - answerTimeoutNanos());
+                answerTimer = loop.schedule(answerTimeoutNanos() + Math.min(2 * lateNanos, PAUSE_NANOS), lastLookTask);
             }
         }
 
@@ -307,22 +307,22 @@ final class Watch implements WatchStream.Listener {
         }
 
         private void stopWaiting() {
-            if (patience != null) {
-                patience.cancel();
-                patience = null;
+            if (answerTimer != null) {
+                answerTimer.cancel();
+                answerTimer = null;
             }
         }
 
-        private long patienceNanos() {
+        private long answerTimeoutNanos() {
             return TIMEOUT_NANOS + 2 * roundTripNanos;
         }
 
         /** Lets the loop read its sockets first: this node may have been paused too briefly for the loop to notice. */
         private void lookOnceMore() {
-            patience = loop.schedule(0, verdictTask);
+            answerTimer = loop.schedule(0, verdictTask);
         }
 
-        private void patienceEnded() {
+        private void onAnswerTimeout() {
             if (stream == null || !stream.isConnected()) {
                 tools.gone().add(member.name);
             }

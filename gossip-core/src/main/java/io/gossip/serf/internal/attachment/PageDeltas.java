@@ -124,9 +124,9 @@ final class PageDeltas {
         int number = position / Pages.MAX_BYTES;
         int offset = position % Pages.MAX_BYTES;
         ByteBuffer old = base.get(number);
-        int most = Math.min(page.limit() - at, old.limit() - offset);
-        int mismatch = page.slice(at, most).mismatch(old.slice(offset, most));
-        int after = mismatch < 0 ? most : mismatch;
+        int max = Math.min(page.limit() - at, old.limit() - offset);
+        int mismatch = page.slice(at, max).mismatch(old.slice(offset, max));
+        int after = mismatch < 0 ? max : mismatch;
         if (after < BLOCK) {
             return null;
         }

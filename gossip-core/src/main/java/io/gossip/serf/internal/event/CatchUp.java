@@ -234,11 +234,11 @@ final class CatchUp {
             behind.remove(member);
             return;
         }
-        int most = Math.max(1, MAX_IN_STREAM >> Math.max(0, missed.streams - 1));
+        int max = Math.max(1, MAX_IN_STREAM >> Math.max(0, missed.streams - 1));
         List<Bytes> messages = new ArrayList<>();
         missed.streamed = 0;
         for (Delivery events : missed.all) {
-            if (messages.size() >= most) {
+            if (messages.size() >= max) {
                 break;
             }
             messages.addAll(events.messages);

@@ -35,12 +35,12 @@ public final class OutgoingEvents {
     private record Event(String name, Bytes payload, boolean coalesce, Consumer<@Nullable String> sent) {}
 
     /** Waits for two results, and then reports the first failure, if any. */
-    private static final class Both implements Consumer<@Nullable String> {
+    private static final class CombinedResult implements Consumer<@Nullable String> {
         private final Consumer<@Nullable String> done;
         private int pending = 2;
         private @Nullable String failure;
 
-        private Both(Consumer<@Nullable String> done) {
+        private CombinedResult(Consumer<@Nullable String> done) {
             this.done = done;
         }
 
@@ -62,7 +62,7 @@ public final class OutgoingEvents {
     private final DirectRecipients recipients;
     private final EventSender direct;
     private final Broadcasts gossip;
-    private final int most;
+    private final int max;
     private final Deque<Event> waiting = new ArrayDeque<>();
     private int gossiped;
     private boolean pausing;
@@ -71,7 +71,7 @@ public final class OutgoingEvents {
      * Creates an empty queue.
      *
      * @param busy whether events must wait, because this node's listeners have enough to do or it is still joining
-     * @param most how many events may wait
+     * @param max how many events may wait
      */
     public OutgoingEvents(
             EventLoop loop,
@@ -81,7 +81,7 @@ public final class OutgoingEvents {
             DirectRecipients recipients,
             EventSender direct,
             Broadcasts gossip,
-            int most) {
+            int max) {
         this.loop = loop;
         this.events = events;
         this.busy = busy;
@@ -89,7 +89,7 @@ public final class OutgoingEvents {
         this.recipients = recipients;
         this.direct = direct;
         this.gossip = gossip;
-        this.most = most;
+        this.max = max;
     }
 
     /**
@@ -105,9 +105,9 @@ public final class OutgoingEvents {
             throw new IllegalArgumentException("the event '" + name + "' takes " + length
                     + " bytes, which do not fit into a packet: there is room for " + memberlist.longestMessage());
         }
-        if (waiting.size() >= most) {
+        if (waiting.size() >= max) {
             throw new RejectedExecutionException(
-                    most + " user events are waiting to be sent. Wait for the futures of earlier ones");
+                    max + " user events are waiting to be sent. Wait for the futures of earlier ones");
         }
         waiting.add(new Event(name, payload, coalesce, sent));
         sendMore();
@@ -135,7 +135,7 @@ public final class OutgoingEvents {
             }
             Event event = waiting.remove();
             Bytes message = events.create(event.name, event.payload, event.coalesce);
-            Consumer<@Nullable String> sent = directly && byGossip ? new Both(event.sent) : event.sent;
+            Consumer<@Nullable String> sent = directly && byGossip ? new CombinedResult(event.sent) : event.sent;
             if (directly) {
                 direct.add(time, message, sent);
             }

@@ -23,14 +23,14 @@ public final class Listeners {
     /**
      * Creates the list of listeners.
      *
-     * @param most how many events may wait unmerged
+     * @param max how many events may wait unmerged
      * @param folded called each time an event is merged into another
      * @param listeners not copied, and changed from any thread
      */
     public Listeners(
-            EventLoop loop, Outbox outbox, int most, Runnable folded, List<Consumer<? super SerfEvent>> listeners) {
+            EventLoop loop, Outbox outbox, int max, Runnable folded, List<Consumer<? super SerfEvent>> listeners) {
         this.outbox = outbox;
-        this.events = new Backlog<>(loop::nanoTime, most, new MemberEventSums(), this::tell);
+        this.events = new Backlog<>(loop::nanoTime, max, new MemberEventSums(), this::tell);
         this.folded = folded;
         this.listeners = listeners;
     }

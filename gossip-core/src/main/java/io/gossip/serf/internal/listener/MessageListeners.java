@@ -26,7 +26,7 @@ public final class MessageListeners<T> {
 
     private final List<Consumer<T>> listeners;
     private final Outbox outbox;
-    private final int most;
+    private final int max;
     private final Runnable dropped;
     private final LogLimiter limiter;
     private final AtomicInteger waiting = new AtomicInteger();
@@ -34,24 +34,25 @@ public final class MessageListeners<T> {
     /** Messages that wait for the first listener. */
     private final Queue<T> early = new ArrayDeque<>();
 
-    private final int mostEarly;
+    private final int maxEarly;
 
     /**
      * Creates the connection between one run of a node and its listeners.
      *
      * @param listeners not copied, and changed from any thread
-     * @param most how many messages may wait
-     * @param mostEarly how many messages wait for the first listener; 0 if those that arrive before it are not meant for it
+     * @param max how many messages may wait
+     * @param maxEarly how many messages wait for the first listener; 0 if those that arrive before it are not meant for
+     * it
      * @param dropped called for each message beyond these
      */
     MessageListeners(
-            List<Consumer<T>> listeners, EventLoop loop, Outbox outbox, int most, int mostEarly, Runnable dropped) {
+            List<Consumer<T>> listeners, EventLoop loop, Outbox outbox, int max, int maxEarly, Runnable dropped) {
         this.listeners = listeners;
         this.outbox = outbox;
-        this.most = most;
+        this.max = max;
         this.dropped = dropped;
         this.limiter = new LogLimiter(loop);
-        this.mostEarly = mostEarly;
+        this.maxEarly = maxEarly;
     }
 
     /** Delivers the messages that wait for the first listener. Must be called on the event loop. */
@@ -63,7 +64,7 @@ public final class MessageListeners<T> {
 
     /** Whether many messages wait, so that no further ones should be requested. */
     public boolean areBusy() {
-        return waiting.get() > most / 2;
+        return waiting.get() > max / 2;
     }
 
     /** A listener goes on handling a message on another thread. May be called from any thread. */
@@ -83,11 +84,11 @@ public final class MessageListeners<T> {
      */
     public boolean accept(T message) {
         if (listeners.isEmpty()) {
-            if (early.size() < mostEarly) {
+            if (early.size() < maxEarly) {
                 early.add(message);
-            } else if (mostEarly > 0) {
+            } else if (maxEarly > 0) {
                 drop(
-                        mostEarly,
+                        maxEarly,
                         "the application has not called Serf.onEvent yet; if it needs no events, let it pass a"
                                 + " listener that does nothing");
                 return false;
@@ -112,10 +113,10 @@ public final class MessageListeners<T> {
 
     /** Whether a further message may wait for the listeners. If not, it is reported as dropped. */
     public boolean admits() {
-        if (waiting.get() < most) {
+        if (waiting.get() < max) {
             return true;
         }
-        drop(most, "the application is too slow");
+        drop(max, "the application is too slow");
         return false;
     }
 

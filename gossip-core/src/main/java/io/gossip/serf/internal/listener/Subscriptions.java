@@ -45,12 +45,12 @@ public final class Subscriptions {
             this.outbox = outbox;
             this.file = config.snapshotFile();
             this.keepsEarlyEvents = file != null || config.replayEvents();
-            int most = config.memberlist().input().handoffQueueDepth();
-            this.members = new Listeners(loop, outbox, most, folded, memberListeners);
+            int max = config.memberlist().input().handoffQueueDepth();
+            this.members = new Listeners(loop, outbox, max, folded, memberListeners);
             this.events =
-                    new MessageListeners<>(eventListeners, loop, outbox, most, keepsEarlyEvents ? most : 0, dropped);
-            this.queries = new MessageListeners<>(queryListeners, loop, outbox, most, 0, dropped);
-            this.conflicts = new MessageListeners<>(conflictListeners, loop, outbox, most, 0, () -> {});
+                    new MessageListeners<>(eventListeners, loop, outbox, max, keepsEarlyEvents ? max : 0, dropped);
+            this.queries = new MessageListeners<>(queryListeners, loop, outbox, max, 0, dropped);
+            this.conflicts = new MessageListeners<>(conflictListeners, loop, outbox, max, 0, () -> {});
         }
 
         /** Adds a listener that knows no member yet. */

@@ -173,13 +173,13 @@ public final class Members {
     }
 
     /** Chooses members at random that can forward messages to another one, at most so many. */
-    public List<MemberRow> chooseHelpers(int most, String receiver, RandomGenerator random) {
+    public List<MemberRow> chooseHelpers(int max, String receiver, RandomGenerator random) {
         List<MemberRow> able = new ArrayList<>(rows.values());
         able.removeIf(row -> !isPresentOther(row)
                 || row.name.equals(receiver)
                 || row.node().versions().protocolMax() < Versions.NACK);
         List<MemberRow> chosen = new ArrayList<>();
-        for (int left = Math.min(most, able.size()); left > 0; left--) {
+        for (int left = Math.min(max, able.size()); left > 0; left--) {
             chosen.add(able.remove(random.nextInt(able.size())));
         }
         return chosen;

@@ -118,9 +118,9 @@ public record QueryFilter(List<Set<String>> nodes, List<TagMatches> tags) {
         double single = 0;
         double nested = 1;
         for (java.util.regex.Matcher found = REPETITION.matcher(expression); found.find(); ) {
-            double least = Double.parseDouble(found.group(1));
+            double min = Double.parseDouble(found.group(1));
             String most = found.group(2);
-            double count = Math.max(1, most == null || most.isEmpty() ? least : Double.parseDouble(most));
+            double count = Math.max(1, most == null || most.isEmpty() ? min : Double.parseDouble(most));
             if (found.start() > 0 && ")}?*+".indexOf(expression.charAt(found.start() - 1)) >= 0) {
                 nested *= count; // may repeat all others
             } else {

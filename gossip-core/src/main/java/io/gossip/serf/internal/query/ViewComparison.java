@@ -174,7 +174,7 @@ public final class ViewComparison {
     }
 
     /** Other members that understand the query, in random order. */
-    private List<MemberRow> some(int most) {
+    private List<MemberRow> some(int max) {
         List<MemberRow> all = new ArrayList<>();
         for (MemberRow row : members.rows()) {
             if (members.isPresentOther(row) && row.readsBatches()) {
@@ -182,7 +182,7 @@ public final class ViewComparison {
             }
         }
         List<MemberRow> chosen = new ArrayList<>();
-        while (chosen.size() < most && !all.isEmpty()) {
+        while (chosen.size() < max && !all.isEmpty()) {
             chosen.add(all.remove(random.nextInt(all.size())));
         }
         return chosen;

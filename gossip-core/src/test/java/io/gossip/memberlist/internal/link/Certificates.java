@@ -1,7 +1,7 @@
 package io.gossip.memberlist.internal.link;
 
 import io.gossip.internal.Access;
-import io.gossip.internal.Holdable;
+import io.gossip.internal.HoldableStream;
 import io.gossip.transport.Connection;
 import io.gossip.transport.ConnectionHandler;
 import io.gossip.transport.Transport;
@@ -102,7 +102,7 @@ final class Certificates {
         }
     }
 
-    private final class Stream implements Connection, ConnectionHandler, Access.Source, Holdable {
+    private final class Stream implements Connection, ConnectionHandler, Access.Source, HoldableStream {
 
         private final Access peer;
         Connection connection;
@@ -119,7 +119,7 @@ final class Certificates {
 
         @Override
         public void hold() {
-            ((Holdable) connection).hold();
+            ((HoldableStream) connection).hold();
         }
 
         @Override

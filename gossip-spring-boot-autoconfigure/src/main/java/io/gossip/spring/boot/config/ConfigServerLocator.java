@@ -40,7 +40,7 @@ import org.springframework.core.env.ConfigurableEnvironment;
  * <p>Before the start, the {@link InstanceSources} have the seeds in the catalog's place. If the emergency file stops the
  * node, it is the only source.
  *
- * <p>A test that joins no cluster does not ask the seeds either; see {@link ServerOfATest}.
+ * <p>A test that joins no cluster does not ask the seeds either; see {@link TestConfigServer}.
  *
  * <p>The config client asks again whenever the cluster changes, and logs a stack trace if it gets no instance. So the
  * last known instances are returned while the server is temporarily gone.
@@ -53,7 +53,7 @@ final class ConfigServerLocator
 
     private final @Nullable InstanceSupplier<ConfigServerInstanceProvider.Function> otherRegistry;
     private final Supplier<Binder> properties;
-    private final @Nullable ServerOfATest test;
+    private final @Nullable TestConfigServer test;
     private ConfigServerInstanceProvider.Function other = serviceId -> List.of();
     private volatile @Nullable ApplicationContext application;
     private volatile List<ServiceInstance> known = List.of();
@@ -66,7 +66,7 @@ final class ConfigServerLocator
     ConfigServerLocator(
             @Nullable InstanceSupplier<ConfigServerInstanceProvider.Function> otherRegistry,
             Supplier<Binder> properties,
-            @Nullable ServerOfATest test) {
+            @Nullable TestConfigServer test) {
         this.otherRegistry = otherRegistry;
         this.properties = properties;
         this.test = test;
@@ -78,7 +78,7 @@ final class ConfigServerLocator
     static void register(ConfigurableBootstrapContext bootstrap, ConfigurableEnvironment environment) {
         var registered = bootstrap.isRegistered(TYPE) ? bootstrap.getRegisteredInstanceSupplier(TYPE) : null;
         if (!(registered instanceof ConfigServerLocator)) {
-            ServerOfATest test = ServerOfATest.of(
+            TestConfigServer test = TestConfigServer.of(
                     environment, () -> Objects.requireNonNull(bootstrap.get(ConfigClientProperties.class)));
             if (test != null) {
                 test.makeImportOptional(bootstrap);

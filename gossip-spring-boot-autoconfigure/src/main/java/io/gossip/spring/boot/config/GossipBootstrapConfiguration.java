@@ -35,6 +35,6 @@ public final class GossipBootstrapConfiguration {
         return new ConfigServerLocator(
                 null,
                 () -> new DecryptingBinder(Binder.get(environment), decryption),
-                ServerOfATest.of(environment, client::getObject));
+                TestConfigServer.of(environment, client::getObject));
     }
 }

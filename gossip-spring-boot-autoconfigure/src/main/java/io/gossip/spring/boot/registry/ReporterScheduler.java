@@ -19,8 +19,8 @@ import org.springframework.context.ApplicationContext;
 import org.springframework.util.ClassUtils;
 
 /**
- * Runs the {@link Reporter} of one registered application, as its properties say. Threads exist only while they have
- * something to do.
+ * Runs the {@link SelfReportUpdater} of one registered application, as its properties say. Threads exist only while
+ * they have something to do.
  *
  * <p>The health group {@code readiness} is checked only if the application sets its {@code include} or {@code exclude}.
  * Otherwise the group has just the readiness state, which withdraws the service anyway.
@@ -34,7 +34,7 @@ final class ReporterScheduler {
     private final ThreadPoolExecutor checks = DaemonThreadFactory.executor("gossip-health", 2, 2);
     private final GossipRegistration registration;
     private final GossipServiceRegistry registry;
-    private final Reporter reporter;
+    private final SelfReportUpdater reporter;
     private volatile boolean stopped;
 
     /** Guards the next two fields. The threads of calls take it, so it is never held during an update. */
@@ -58,7 +58,7 @@ final class ReporterScheduler {
         Supplier<Optional<String>> health = healthCheck(application, settings.health());
         checks.setRejectedExecutionHandler(new ThreadPoolExecutor.DiscardPolicy());
 
-        reporter = new Reporter(registration.getServiceId(), System::nanoTime, this::announce, this::wakeUp);
+        reporter = new SelfReportUpdater(registration.getServiceId(), System::nanoTime, this::announce, this::wakeUp);
         if (settings.hintedOnly()) {
             reporter.takeOnlyHintedCalls();
         }

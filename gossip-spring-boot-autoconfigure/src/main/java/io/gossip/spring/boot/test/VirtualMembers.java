@@ -67,7 +67,7 @@ public final class VirtualMembers implements AutoCloseable {
 
     private static final int PORT = 7946;
     private static final int HOSTS_PER_NETWORK = 250;
-    private static final Duration LIMIT = Duration.ofMinutes(10);
+    private static final Duration TIMEOUT = Duration.ofMinutes(10);
 
     /**
      * The network between the first {@link #add} and {@link #close}.
@@ -277,8 +277,8 @@ public final class VirtualMembers implements AutoCloseable {
         Cluster current = cluster();
         String name = member.self().name();
         if (!current.network.skipUntil(
-                () -> node.serf().member(name).filter(state).isPresent(), LIMIT)) {
-            throw new AssertionError("after " + LIMIT + " of virtual time, the application's node knows "
+                () -> node.serf().member(name).filter(state).isPresent(), TIMEOUT)) {
+            throw new AssertionError("after " + TIMEOUT + " of virtual time, the application's node knows "
                     + node.serf().members());
         }
         GossipEventPublisher publisher = events.getIfAvailable();

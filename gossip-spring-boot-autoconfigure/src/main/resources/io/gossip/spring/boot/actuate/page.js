@@ -6,7 +6,7 @@ import { HOUR, REASONS, ago, duration, findings, groups, hasFailed, isPresent, s
 
 const STATE = new URL("state", import.meta.url);
 const LOOK_EVERY = 500, TIMEOUT = 5_000, GRACE = 2_000;
-const FEW = 12, MOST_FOUND = 60;
+const FEW = 12, MAX_FOUND = 60;
 
 let state = null, busy = false, answeredAt = 0;
 
@@ -185,8 +185,8 @@ function showMembers(state, isFiltered, matches) {
   if (isFiltered) {
     const found = rows.filter(({ member, service, zone, status }) =>
       matches([member.name, member.address, service, zone, wordsFor(status), ...tags(member)].join(" ")));
-    const rest = found.length > MOST_FOUND ? ", of which these are the first " + MOST_FOUND : "";
-    fill("members", el("p", "note", found.length + " of " + rows.length + rest), list(found.slice(0, MOST_FOUND)));
+    const rest = found.length > MAX_FOUND ? ", of which these are the first " + MAX_FOUND : "";
+    fill("members", el("p", "note", found.length + " of " + rows.length + rest), list(found.slice(0, MAX_FOUND)));
     return;
   }
   fill("members", ...groups(rows, row => row.service).map(([service, instances]) => {

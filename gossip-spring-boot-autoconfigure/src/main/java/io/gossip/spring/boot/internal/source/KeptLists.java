@@ -15,7 +15,9 @@ public final class KeptLists extends ListedSource {
 
     private final boolean enabled;
 
-    /** @param enabled false for a remote caller: its node may stay alone for ever, and the lists would hide the export */
+    /**
+     * @param enabled false for a remote caller: its node may stay alone for ever, and the lists would hide the export
+     */
     public KeptLists(boolean enabled) {
         this.enabled = enabled;
     }

@@ -26,7 +26,7 @@ public final class Attempts {
     /** The attribute of a request that has its attempts. */
     public static final String ATTRIBUTE = Attempts.class.getName();
 
-    private static final int MAXIMUM = 4;
+    private static final int MAX_ATTEMPTS = 4;
 
     /** RFC 9110, section 9.2.2. */
     private static final Set<String> IDEMPOTENT = Set.of("GET", "HEAD", "OPTIONS", "TRACE", "PUT", "DELETE");
@@ -149,7 +149,7 @@ public final class Attempts {
 
     /** The instance of the last attempt, if the call may be sent again and another instance is left; else empty. */
     public Mono<ServiceInstance> lastIfRepeatable() {
-        return idempotent && instances.size() < MAXIMUM
+        return idempotent && instances.size() < MAX_ATTEMPTS
                 ? Mono.justOrEmpty(last()).filterWhen(instance -> hasUntried)
                 : Mono.empty();
     }

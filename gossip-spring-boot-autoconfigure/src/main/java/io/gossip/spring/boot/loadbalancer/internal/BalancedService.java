@@ -38,7 +38,7 @@ import org.springframework.cloud.client.loadbalancer.RequestData;
 public final class BalancedService {
 
     /** The log for one list of members, one decision and one version of the refusals. */
-    private record Knowledge(
+    private record LogSnapshot(
             List<ServiceInstance> members,
             AvoidanceDecision<InstanceAddress> decision,
             long refusals,
@@ -56,7 +56,7 @@ public final class BalancedService {
     private final @Nullable String keyHeader;
     private final Ranking alive;
     private final Ranking ranking;
-    private final AtomicReference<Knowledge> state;
+    private final AtomicReference<LogSnapshot> state;
     private final ListCache<Map<InstanceAddress, ServiceInstance>> byAddress = new ListCache<>(
             all -> all.stream().collect(Collectors.toMap(InstanceAddress::of, any -> any, (first, other) -> first)));
     private final LongAdder repeated = new LongAdder();
@@ -86,7 +86,7 @@ public final class BalancedService {
         this.keyHeader = ServiceSettings.find(name.called(), settings.keyHeaders());
         this.alive = new Ranking(this::isRefusing, this::mayBeDead, any -> false);
         this.ranking = new Ranking(this::isRefusing, this::mayBeDead, any -> isDrained(any) || isSick(any));
-        this.state = new AtomicReference<>(new Knowledge(
+        this.state = new AtomicReference<>(new LogSnapshot(
                 List.of(), detector.decision(), 0, new AvoidanceLog(name.toString(), Map.of(), Set.of())));
     }
 
@@ -181,7 +181,7 @@ public final class BalancedService {
     /** Brings the knowledge up to date, logs what has changed, and returns the same object until something does. */
     @SuppressWarnings("ReferenceEquality") // lists and decisions stay the same objects until they change
     public Object refresh() {
-        Knowledge known = state();
+        LogSnapshot known = state();
         List<ServiceInstance> listed = members.get();
         if (known.members != listed) {
             if (!listed.isEmpty()) {
@@ -196,7 +196,7 @@ public final class BalancedService {
             return known;
         }
         AvoidanceLog log = known.log.with(reasons(listed, decision), decision.paused());
-        Knowledge next = new Knowledge(listed, decision, refusals, log);
+        LogSnapshot next = new LogSnapshot(listed, decision, refusals, log);
         if (state.compareAndSet(known, next)) {
             log.writeChangesSince(
                     known.log,
@@ -304,7 +304,7 @@ public final class BalancedService {
         return state().log.avoided().values();
     }
 
-    private Knowledge state() {
+    private LogSnapshot state() {
         return Objects.requireNonNull(state.get());
     }
 

@@ -12,8 +12,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.springframework.cloud.client.ServiceInstance;
 
 /**
- * Moves calls away from the instance whose turn it is, as an {@link OutlierDetector} demands. They take turns of their own, so all
- * other calls keep theirs.
+ * Moves calls away from the instance whose turn it is, as an {@link OutlierDetector} demands. They take turns of their
+ * own, so all other calls keep theirs.
  *
  * <p>Since moved calls have their own turns, the caller knows which calls it has treated differently from round robin,
  * and can measure whether that helps.

@@ -50,7 +50,7 @@ import reactor.core.publisher.Mono;
 public final class RankingLoadBalancer implements ReactorServiceInstanceLoadBalancer {
 
     /** May answer a call instead if all instances refuse its test, and gets their addresses. */
-    interface Elsewhere extends Function<Set<InstanceAddress>, Mono<Response<ServiceInstance>>> {}
+    interface RefusalFallback extends Function<Set<InstanceAddress>, Mono<Response<ServiceInstance>>> {}
 
     /** Idempotent and without a body, so that every client can repeat them. */
     private static final Set<String> REPEATABLE = Set.of("GET", "HEAD", "OPTIONS", "TRACE");
@@ -108,7 +108,7 @@ public final class RankingLoadBalancer implements ReactorServiceInstanceLoadBala
 
     /** @param elsewhere null if the service has no fallback, or the call must not go there */
     Mono<Response<ServiceInstance>> choose(
-            List<ServiceInstance> offered, Lookup lookup, @Nullable Elsewhere elsewhere) {
+            List<ServiceInstance> offered, Lookup lookup, @Nullable RefusalFallback elsewhere) {
         if (offered.isEmpty()) {
             String name = service.name().toString();
             log.warn("No servers available for service: {}", Printable.of(name));
@@ -210,7 +210,7 @@ public final class RankingLoadBalancer implements ReactorServiceInstanceLoadBala
      * in another way, through a proxy.
      */
     private Mono<Response<ServiceInstance>> tested(
-            ServiceInstance chosen, Lookup lookup, @Nullable Elsewhere elsewhere) {
+            ServiceInstance chosen, Lookup lookup, @Nullable RefusalFallback elsewhere) {
         Set<InstanceAddress> passed = new HashSet<>(lookup.tried());
         return (elsewhere == null ? suppliers.hasChoice() : Mono.just(true))
                 .filter(choice -> choice)

@@ -33,7 +33,9 @@ final class RecoveryCheck {
         this.testedAt = nanoTime.getAsLong() - INTERVAL;
     }
 
-    /** Whether one of the instances no longer counts as refusing. A test that outlasts the timeout serves later calls. */
+    /**
+     * Whether one of the instances no longer counts as refusing. A test that outlasts the timeout serves later calls.
+     */
     Mono<Boolean> anyIsBack(Collection<ServiceInstance> refusing, Duration timeout) {
         long now = nanoTime.getAsLong();
         if (refusing.isEmpty() || now - testedAt < INTERVAL) {

@@ -108,8 +108,8 @@ final class WeightedRoundRobin {
 
     private boolean takesPart(ServiceInstance instance, List<ServiceInstance> instances, int round, int place) {
         double own = share.applyAsDouble(instance);
-        double most = own < fullShare ? largestShares.of(instances) : own;
-        double part = own < most ? own / most : 1;
+        double max = own < fullShare ? largestShares.of(instances) : own;
+        double part = own < max ? own / max : 1;
         double phase = place * GOLDEN_RATIO;
         return part >= 1 || Math.floor((round + 1.0) * part + phase) > Math.floor(round * part + phase);
     }

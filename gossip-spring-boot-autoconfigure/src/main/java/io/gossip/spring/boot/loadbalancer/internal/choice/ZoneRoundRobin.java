@@ -14,7 +14,8 @@ import org.springframework.cloud.client.ServiceInstance;
 
 /**
  * Gives each zone its {@linkplain ZoneShares share} of the calls, and lets its instances take turns. Each zone has
- * {@linkplain WeightedRoundRobin turns} of its own, because one counter for lists of different sizes would favour some instances.
+ * {@linkplain WeightedRoundRobin turns} of its own, because one counter for lists of different sizes would favour some
+ * instances.
  *
  * <p>A sick instance still counts for its zone, because it needs its turns for trials. The calls that are moved away
  * from it go to the healthy instances of all zones.

@@ -5,8 +5,9 @@ import java.util.function.DoubleSupplier;
 /**
  * How many calls one kind of move may still lose beyond what round robin would lose.
  *
- * <p>A budget begins with a reserve for bad luck. Each call refills that a little, and each moved call adds what it saves. Each lost call
- * takes one off. When nothing is left, the moves pause, for longer each time. After the pause, the reserve is full again.
+ * <p>A budget begins with a reserve for bad luck. Each call refills that a little, and each moved call adds what it
+ * saves. Each lost call takes one off. When nothing is left, the moves pause, for longer each time. After the pause,
+ * the reserve is full again.
  *
  * <p>The end of a pause forgives the debt, because an outage of the whole service looks like harm too, and must not
  * stop the moves for hours.

@@ -21,9 +21,9 @@ import org.slf4j.LoggerFactory;
  * Keeps {@linkplain SelfReport what an application tells its callers about itself} up to date. Each {@link #update}
  * derives the whole report from the present state, so it makes up for an earlier one that has failed.
  */
-final class Reporter {
+final class SelfReportUpdater {
 
-    private static final Logger log = LoggerFactory.getLogger(Reporter.class);
+    private static final Logger log = LoggerFactory.getLogger(SelfReportUpdater.class);
 
     /** The percentages of a warm-up, each for the same time. Few, because every step is gossiped. */
     private static final List<String> WARMTH = List.of("10", "25", "50", "75");
@@ -50,7 +50,7 @@ final class Reporter {
      * @param announce gets the whole report after each change
      * @param wakeUp asks for an {@link #update}; runs on any thread, and must not block
      */
-    Reporter(String service, LongSupplier nanoTime, Consumer<Map<String, String>> announce, Runnable wakeUp) {
+    SelfReportUpdater(String service, LongSupplier nanoTime, Consumer<Map<String, String>> announce, Runnable wakeUp) {
         this.service = service;
         this.nanoTime = nanoTime;
         this.announce = announce;

@@ -18,7 +18,7 @@ import java.util.Set;
  * Checks {@link Safety#S35} after every step of a pod: no catalog begins to offer an instance that has left. A caller that has seen it leave
  * has no excuse. The others are excused by the causes in {@link #excuse}, which are counted.
  */
-final class Departures implements SimulationListener {
+final class DepartureRules implements SimulationListener {
 
     /** For how long news that was sent before a departure may be under way. */
     private static final Duration UNDER_WAY = Duration.ofSeconds(3);
@@ -38,7 +38,7 @@ final class Departures implements SimulationListener {
     /** The instances whose departure has reached another member. */
     private final Set<Instance> heard = new HashSet<>();
 
-    Departures(Checker checker, Pods pods) {
+    DepartureRules(Checker checker, Pods pods) {
         this.checker = checker;
         this.pods = pods;
     }

@@ -11,13 +11,13 @@ import org.springframework.core.env.MapPropertySource;
  * Marks the environment of a program in which no other library has properties that start with {@code gossip}. The
  * starter then warns of every unknown one. The mark has no properties itself.
  */
-public final class OwnPrefix extends MapPropertySource {
+public final class OwnPrefixMarker extends MapPropertySource {
 
     private static final String NAME = "the owner of the prefix gossip";
 
     private final Predicate<ConfigurationPropertyName> own;
 
-    private OwnPrefix(Predicate<ConfigurationPropertyName> own) {
+    private OwnPrefixMarker(Predicate<ConfigurationPropertyName> own) {
         super(NAME, Map.of());
         this.own = own;
     }
@@ -29,7 +29,7 @@ public final class OwnPrefix extends MapPropertySource {
      * @param own recognizes the properties that the program has besides those of the starter
      */
     public static void claim(ConfigurableEnvironment environment, Predicate<ConfigurationPropertyName> own) {
-        environment.getPropertySources().addLast(new OwnPrefix(own));
+        environment.getPropertySources().addLast(new OwnPrefixMarker(own));
     }
 
     /**
@@ -41,7 +41,7 @@ public final class OwnPrefix extends MapPropertySource {
      */
     public static boolean rulesOut(Environment environment, ConfigurationPropertyName name) {
         return environment instanceof ConfigurableEnvironment sources
-                && sources.getPropertySources().get(NAME) instanceof OwnPrefix mark
+                && sources.getPropertySources().get(NAME) instanceof OwnPrefixMarker mark
                 && !mark.own.test(name);
     }
 }

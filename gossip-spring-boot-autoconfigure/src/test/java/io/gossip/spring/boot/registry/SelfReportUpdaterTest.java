@@ -20,15 +20,15 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The reports of an application, in virtual time. */
-class ReporterTest {
+class SelfReportUpdaterTest {
 
     private static final Optional<String> UP = Optional.empty();
     private static final Optional<String> DOWN = Optional.of("the health of db is DOWN");
 
     private final VirtualTimer timer = new VirtualTimer();
     private final List<Map<String, String>> reports = new ArrayList<>();
-    private final Reporter reporter =
-            new Reporter("billing", timer::nanoTime, this::announce, () -> timer.after(Duration.ZERO, this::update));
+    private final SelfReportUpdater reporter = new SelfReportUpdater(
+            "billing", timer::nanoTime, this::announce, () -> timer.after(Duration.ZERO, this::update));
     private final ServedCalls calls = new ServedCalls(timer::nanoTime);
 
     private final List<CompletableFuture<Optional<String>>> checks = new ArrayList<>();

@@ -28,25 +28,25 @@ import org.springframework.core.env.ConfigurableEnvironment;
  * <p>To use the cluster's config server, a test sets the seeds in {@code @SpringBootTest(properties = ...)}.
  * {@code @DynamicPropertySource} sets them too late.
  */
-final class ServerOfATest {
+final class TestConfigServer {
 
     /** A default property, because a refresh keeps those and drops the properties of the test. */
-    private static final String MARK = ServerOfATest.class.getName();
+    private static final String MARK = TestConfigServer.class.getName();
 
     private final Supplier<ConfigClientProperties> client;
     private volatile boolean used;
 
-    private ServerOfATest(Supplier<ConfigClientProperties> client) {
+    private TestConfigServer(Supplier<ConfigClientProperties> client) {
         this.client = client;
     }
 
     /** Returns null unless the environment is that of a test that joins no cluster. */
-    static @Nullable ServerOfATest of(ConfigurableEnvironment environment, Supplier<ConfigClientProperties> client) {
+    static @Nullable TestConfigServer of(ConfigurableEnvironment environment, Supplier<ConfigClientProperties> client) {
         if (!environment.containsProperty(MARK) && !SpringTests.startsWithoutCluster(environment)) {
             return null;
         }
         DefaultPropertiesPropertySource.addOrMerge(Map.of(MARK, true), environment.getPropertySources());
-        return new ServerOfATest(client);
+        return new TestConfigServer(client);
     }
 
     /** The URIs that the client would use without discovery. From now on the start does not depend on them. */
