@@ -121,6 +121,9 @@ final class LeaseReplicator {
         if (!rest.startsWith("/status")) {
             forward(() -> servers.send(method, key.path() + rest, NO_BODY));
         } else if (!servers.isEmpty()) {
+            if (pending.size() >= Leases.MAX_INSTANCES) { // the servers may be switched off for good
+                pending.keySet().removeIf(earlier -> leased(earlier) == null);
+            }
             pending.put(key, new StatusRequest(method, rest, failures.get()));
             forward(() -> deliver(key));
         }
@@ -162,10 +165,8 @@ final class LeaseReplicator {
         if (servers.send(request.method, key.path() + request.rest, NO_BODY) == null && leased(key) != null) {
             return; // the copy comes with the next renewal, maybe from an agent that has not heard of the override
         }
-        Instance copy = readCopy(key);
-        seen.remove(key);
+        follow(key, readCopy(key)); // takes nothing over yet: the answer may come from a server that lags behind
         pending.remove(key, request);
-        follow(key, copy);
     }
 
     /** After an outage, the lease's override may be a later one, from another agent. In doubt, it stays. */

@@ -62,6 +62,12 @@ final class EurekaServerModel {
         return status == Status.UP || status == Status.OUT_OF_SERVICE;
     }
 
+    EurekaServerModel copy() {
+        EurekaServerModel copy = new EurekaServerModel();
+        copy.instance = instance;
+        return copy;
+    }
+
     void restart() {
         instance = null;
         refreshCache();

@@ -24,6 +24,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Overrides of an instance that has moved to one of two agents, while a Eureka server still lists it. */
 class LeaseReplicatorTest {
@@ -70,6 +72,9 @@ class LeaseReplicatorTest {
 
     private BooleanSupplier lost = () -> false;
 
+    /** Answers reads in place of the server, like a peer behind the same URL that has not got the last change. */
+    private @Nullable EurekaServerModel laggingPeer;
+
     private final class Agent implements LeaseReplicator.Servers {
 
         final String name;
@@ -94,7 +99,8 @@ class LeaseReplicatorTest {
         @Override
         public byte @Nullable [] send(String method, String path, byte[] body) throws IOException {
             travel();
-            byte[] answer = server.handle(method, path, body);
+            byte[] answer =
+                    (laggingPeer != null && method.equals("GET") ? laggingPeer : server).handle(method, path, body);
             record(name + " " + method + " " + path + (answer == null ? " 404" : ""));
             travel();
             if (answer != null) {
@@ -218,6 +224,52 @@ class LeaseReplicatorTest {
         assertThat(settledStatuses()).containsOnly(OUT_OF_SERVICE);
         orderAtServer(Order.END_AS_UP);
         assertThat(settledStatuses()).containsOnly(UP);
+    }
+
+    /** Tools put an instance back into service with the override {@code UP}. */
+    @ParameterizedTest
+    @CsvSource({"UP, OUT_OF_SERVICE", "OUT_OF_SERVICE, UP"})
+    void aPeerThatStillHasTheEarlierOverrideDoesNotUndoTheNewOne(Status earlier, Status next) {
+        override(KEY, OUT_OF_SERVICE); // Eureka ignores the override UP for an instance that is up
+        settle();
+        override(KEY, earlier);
+        settle();
+        laggingPeer = server.copy();
+
+        override(KEY, next);
+        holder.runTasks();
+        holder.fetch();
+        holder.runTasks();
+
+        assertThat(holder.status()).isEqualTo(next);
+        laggingPeer = null;
+        assertThat(settledStatuses()).containsOnly(next);
+    }
+
+    @Test
+    void requestsForInstancesThatAreGoneDoNotPileUpWhileTheServersAreOff() {
+        holder.cutOff = true;
+        for (int i = 0; i < Leases.MAX_INSTANCES + 10; i++) {
+            Key key =
+                    holder.leases.register(Registrations.instance("gone-" + i)).key();
+            override(key, OUT_OF_SERVICE);
+            holder.leases.cancel(key);
+            holder.tasks.clear();
+        }
+
+        holder.cutOff = false;
+        history.clear();
+        holder.fetch();
+        holder.runTasks();
+
+        assertThat(history).filteredOn(event -> event.contains("holder PUT")).hasSizeBetween(1, Leases.MAX_INSTANCES);
+    }
+
+    private void override(Key key, Status status) {
+        clock.advance(Duration.ofMillis(10));
+        assertThat(holder.replicator.change(
+                        "PUT", key, "/status?value=" + status, known -> known.overriddenWith(status, 0)))
+                .isTrue();
     }
 
     @Test
