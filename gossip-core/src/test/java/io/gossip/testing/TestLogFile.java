@@ -22,7 +22,6 @@ final class TestLogFile extends OutputStream {
     private Path path;
     private @Nullable RandomAccessFile file;
     private long length;
-    private long read;
 
     TestLogFile(Path directory) {
         this.directory = directory.toAbsolutePath();
@@ -39,7 +38,6 @@ final class TestLogFile extends OutputStream {
             file = new RandomAccessFile(path.toFile(), "rw");
             file.setLength(0);
             length = 0;
-            read = 0;
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -49,9 +47,9 @@ final class TestLogFile extends OutputStream {
         return path;
     }
 
-    /** The end of what has been written since the last call of {@link #skipNew}. */
-    synchronized String readNew() {
-        byte[] bytes = new byte[(int) Math.min(length - read, MAX_READ_BYTES)];
+    /** The end of the file. */
+    synchronized String tail() {
+        byte[] bytes = new byte[(int) Math.min(length, MAX_READ_BYTES)];
         try {
             if (file != null) {
                 file.seek(length - bytes.length);
@@ -61,10 +59,6 @@ final class TestLogFile extends OutputStream {
             throw new UncheckedIOException(e);
         }
         return new String(bytes, UTF_8);
-    }
-
-    synchronized void skipNew() {
-        read = length;
     }
 
     void println(String line) {

@@ -82,14 +82,13 @@ public final class TestLogListener implements TestExecutionListener {
         String report = "FAILED: " + test.getDisplayName() + ", see " + log.path();
         String trace = result.getThrowable().map(TestLogListener::stackTrace).orElse("");
         if (++failures <= MAX_REPORTS) {
-            List<String> lines = withoutForeignFrames(log.readNew()).toList();
+            List<String> lines = withoutForeignFrames(log.tail()).toList();
             report += indent(lines.stream().skip(Math.max(0, lines.size() - MAX_LOG_LINES)))
                     + indent(withoutForeignFrames(trace).limit(MAX_EXCEPTION_LINES));
         }
         // One call, so that the reports of several test JVMs do not mix.
         console.println(report);
         log.println(trace);
-        log.skipNew();
     }
 
     private static String stackTrace(Throwable failure) {

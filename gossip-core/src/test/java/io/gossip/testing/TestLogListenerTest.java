@@ -56,11 +56,9 @@ class TestLogListenerTest {
 
     @Test
     void manyFailuresAreAllNamedButShowALimitedNumberOfLogs() {
-        assertThat(consoleOf(FailsOften.class, true).lines().toList())
-                .satisfies(lines -> assertThat(lines)
-                        .filteredOn(line -> line.startsWith("FAILED: "))
-                        .hasSize(30))
-                .filteredOn(line -> line.endsWith("an attempt"))
+        assertThat(consoleOf(FailsOften.class, true).split("(?m)^(?=FAILED: )"))
+                .hasSize(30)
+                .filteredOn(report -> report.contains("an attempt"))
                 .hasSize(TestLogListener.MAX_REPORTS);
     }
 
