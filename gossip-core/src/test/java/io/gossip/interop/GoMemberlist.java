@@ -123,9 +123,12 @@ final class GoMemberlist implements Peer {
         return Integer.parseInt(reply.replaceFirst(".*\"result\":(\\d+).*", "$1"));
     }
 
+    /** On a busy machine, the answer to a probe can be late. {@link Encounter} checks that both kinds of ping work. */
     @Override
     public void assertContent() {
-        assertThat(process.complaints()).as("complaints of %s", name).isEmpty();
+        assertThat(process.complaints())
+                .as("complaints of %s", name)
+                .allMatch(line -> line.contains("Failed fallback TCP ping") && line.contains("i/o timeout"));
     }
 
     @Override

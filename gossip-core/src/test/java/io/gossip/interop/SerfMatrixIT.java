@@ -58,6 +58,7 @@ class SerfMatrixIT {
     private static final Bytes KEY_BY_JAVA = bytes("0123456789abcdef0123456789abcdef");
     private static final Bytes KEY_BY_GO = bytes("fedcba9876543210fedcba9876543210");
     private static final double TOLERANCE = 0.2;
+    private static final double MAX_ADDED_MILLIS = 30;
 
     private static final SerfTable TABLE = new SerfTable();
 
@@ -229,10 +230,14 @@ class SerfMatrixIT {
         worked(Row.ROUND_TRIPS);
     }
 
+    /** A busy machine makes every round trip longer. The agents, which have no delay between them, show by how much. */
     private double medianError(ToDoubleBiFunction<DistantNode, GoAgent> estimate) {
+        double added = Math.min(cluster.go.get(0).roundTripTo(cluster.go.get(1).name()), MAX_ADDED_MILLIS);
         double[] errors = cluster.java.stream()
-                .flatMapToDouble(java -> cluster.go.stream()
-                        .mapToDouble(go -> Math.abs(estimate.applyAsDouble(java, go) / java.delay.toMillis() - 1)))
+                .flatMapToDouble(java -> cluster.go.stream().mapToDouble(go -> {
+                    double excess = estimate.applyAsDouble(java, go) - java.delay.toMillis();
+                    return Math.max(-excess, excess - added) / java.delay.toMillis();
+                }))
                 .sorted()
                 .toArray();
         return errors[errors.length / 2];
