@@ -7,7 +7,7 @@
     <parent>
         <groupId>io.gossip</groupId>
         <artifactId>gossip-parent</artifactId>
-        <version>0.5.0</version>
+        <version>0.6.0-SNAPSHOT</version>
         <relativePath>../..</relativePath>
     </parent>
 

@@ -35,6 +35,7 @@ import org.springframework.web.servlet.function.ServerRequest;
  * the request, because the next attempt of the same call must still be able to fail over.
  */
 @Configuration(proxyBeanMethods = false)
+@ConditionalOnClass(HttpHeaders.class)
 final class FailoverHeaders {
 
     /** Some clients do not tell which service they call, so the fallback of any service counts. */
