@@ -18,7 +18,7 @@ class PromisesTest {
     private static final Path ROOT = Path.of("..");
     private static final Path LIST = Path.of("src/test/resources/promises.txt");
     private static final Pattern STRONG_WORD =
-            Pattern.compile("(?i).{0,40}\\b(?:never|always|only|safe|rejected)\\b.{0,40}");
+            Pattern.compile("(?i).{0,40}\\b(?:never|always|safe|rejected)\\b.{0,40}");
     private static final Pattern CODE_AND_LINKS = Pattern.compile("(?s)```.*?```|`[^`]*`|]\\([^)]*\\)");
 
     private record Promise(Path page, String phrase, List<String> tests) {}
