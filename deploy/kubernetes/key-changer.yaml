@@ -1,4 +1,5 @@
-# An agent that accepts changes over HTTP, for the minute in which you replace the key. docs/kubernetes.md has the steps.
+# An agent that accepts changes over HTTP, for the minute in which you replace the key (docs/kubernetes.md)
+# or take an instance out of service (docs/services.md).
 # Its port is not named http, so the network policies keep it closed.
 # If the cluster spans several namespaces, store the new key in the secret of each.
 apiVersion: v1

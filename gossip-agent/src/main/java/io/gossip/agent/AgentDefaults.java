@@ -118,17 +118,11 @@ final class AgentDefaults implements ApplicationListener<ApplicationEnvironmentP
             throw new ConfigurationException(
                     REGISTRATION + "service-name", "missing", "the name of the service" + ifSidecar);
         }
-        String status = REGISTRATION + "initial-status";
-        if (binder.bind(status, String.class).isBound()) {
-            throw new ConfigurationException(
-                    status, "'" + AgentProperties.text(binder, status) + "'", "absent" + ifSidecar);
-        }
     }
 
     /** The registration describes the checked process, and nothing of the agent's own web server. */
     private static Map<String, Object> ofSidecar(SidecarCheck check, GossipProperties.Registration registration) {
         Map<String, Object> defaults = new HashMap<>();
-        defaults.put(REGISTRATION + "initial-status", "OUT_OF_SERVICE");
         defaults.put(REGISTRATION + "port", check.port());
         defaults.put(
                 REGISTRATION + "secure",

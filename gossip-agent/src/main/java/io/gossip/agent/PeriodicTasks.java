@@ -4,7 +4,7 @@ import io.gossip.GossipNode;
 import io.gossip.spring.boot.GossipPorts;
 import io.gossip.spring.boot.GossipProperties;
 import io.gossip.spring.boot.internal.Poller;
-import io.gossip.spring.boot.registry.ServiceStatus;
+import io.gossip.spring.boot.internal.ServiceCheck;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -43,9 +43,10 @@ final class PeriodicTasks {
         SidecarCheck check = properties.check();
         if (check != null) {
             new ProcessPorts(check, gossip.registration()).checkNode(node.localAddress());
-            ServiceStatus status = context.getBean(ServiceStatus.class);
+            // The starter registers the service after this event.
+            ServiceCheck result = context.getBean(ServiceCheck.class);
             SidecarMonitor sidecar =
-                    new SidecarMonitor(check.toString(), () -> check.run(properties.checkTimeout()), status);
+                    new SidecarMonitor(check.toString(), () -> check.run(properties.checkTimeout()), result::passes);
             pollers.add(new Poller("gossip-check", properties.checkInterval(), sidecar));
         }
         Path file = properties.file();

@@ -1,36 +1,36 @@
 package io.gossip.agent;
 
-import io.gossip.spring.boot.registry.GossipServiceRegistry;
-import io.gossip.spring.boot.registry.ServiceStatus;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Offers a process while its check passes. The starter has registered it as out of service. */
+/** Offers a process while its check passes. */
 final class SidecarMonitor implements Runnable {
 
     private static final Logger log = LoggerFactory.getLogger(SidecarMonitor.class);
 
     private final String name;
     private final Supplier<Optional<String>> check;
-    private final ServiceStatus status;
+    private final Consumer<Boolean> ready;
 
     /** Null before the first check. */
     private @Nullable Boolean passed;
 
     /**
-     * Creates a sidecar.
+     * Withholds the process until the first check has passed.
      *
      * @param name of the check, for the log
      * @param check returns the problem, if there is one
-     * @param status of the registered service
+     * @param ready is told whether the process may get calls
      */
-    SidecarMonitor(String name, Supplier<Optional<String>> check, ServiceStatus status) {
+    SidecarMonitor(String name, Supplier<Optional<String>> check, Consumer<Boolean> ready) {
         this.name = name;
         this.check = check;
-        this.status = status;
+        this.ready = ready;
+        ready.accept(false);
     }
 
     /** Checks once. */
@@ -43,7 +43,7 @@ final class SidecarMonitor implements Runnable {
         problem.ifPresentOrElse(
                 reason -> log.warn("The check {} fails: {}", name, reason),
                 () -> log.info("The check {} passes", name));
-        status.set(problem.isEmpty() ? GossipServiceRegistry.UP : GossipServiceRegistry.OUT_OF_SERVICE);
+        ready.accept(problem.isEmpty());
         passed = problem.isEmpty();
     }
 }

@@ -79,12 +79,11 @@ class AgentDefaultsTest {
                 .withMessageNotContaining("SECRET");
     }
 
-    @ParameterizedTest
-    @CsvSource({"gossip.registration.enabled, false", "gossip.registration.initial-status, UP"})
-    void theCheckAloneDecidesWhetherASidecarOffersItsService(String property, String value) {
+    @Test
+    void aSidecarNeedsTheRegistration() {
         assertThatExceptionOfType(ConfigurationException.class)
-                .isThrownBy(() -> defaults(SIDECAR + "tcp://localhost:1 " + property + "=" + value))
-                .withMessageStartingWith(property);
+                .isThrownBy(() -> defaults(SIDECAR + "tcp://localhost:1 gossip.registration.enabled=false"))
+                .withMessageStartingWith("gossip.registration.enabled");
     }
 
     @ParameterizedTest

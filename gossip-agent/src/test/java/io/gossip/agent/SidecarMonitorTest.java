@@ -12,17 +12,17 @@ import org.junit.jupiter.api.Test;
 class SidecarMonitorTest {
 
     @Test
-    void theStatusIsSetWhenTheResultChanges() {
+    void theProcessIsWithheldAtFirstAndThenFollowsEachChangeOfTheResult() {
         Iterator<Optional<String>> results = Stream.of("refused", "503", null, null, "503", null)
                 .map(Optional::ofNullable)
                 .iterator();
-        List<String> statuses = new ArrayList<>();
-        SidecarMonitor sidecar = new SidecarMonitor("check", results::next, statuses::add);
+        List<Boolean> ready = new ArrayList<>();
+        SidecarMonitor sidecar = new SidecarMonitor("check", results::next, ready::add);
 
         while (results.hasNext()) {
             sidecar.run();
         }
 
-        assertThat(statuses).containsExactly("OUT_OF_SERVICE", "UP", "OUT_OF_SERVICE", "UP");
+        assertThat(ready).containsExactly(false, false, true, false, true);
     }
 }

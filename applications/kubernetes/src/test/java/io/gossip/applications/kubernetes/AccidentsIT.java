@@ -141,9 +141,22 @@ class AccidentsIT {
         assertThat(depot.kubectl("get secret gossip -o jsonpath={.data.key}")).isNotEqualTo(before);
     }
 
-    /** There is one machine, so the caller is spared, and lifting the cordon stands for a second machine with room. */
     @Test
     @Order(3)
+    void theManualsCommandsTakeAPodOutOfServiceAndBringItBack() {
+        Pod pod = pods.get(0);
+        String commands = "NAME=%s-%s-%d\n".formatted(pod.name(), pod.ip(), GOSSIP_PORT)
+                + String.join("", Manual.blocks("services.md", "On Kubernetes"));
+        assertNoFailure("a pod is taken out of service, and brought back", () -> {
+            assertThat(depot.script(commands)).contains("\"succeeded\":true");
+            assertThat(pod.log()).contains("The member 'gossip-key-changer", "No longer offering");
+            assertThat(depot.script(commands.replace("OUT_OF_SERVICE", "UP"))).contains("\"succeeded\":true");
+        });
+    }
+
+    /** There is one machine, so the caller is spared, and lifting the cordon stands for a second machine with room. */
+    @Test
+    @Order(4)
     void aDrainTakesOnePodAtATime() {
         List<Pod> before = pods;
         assertNoFailure("the machine is drained", () -> {
@@ -164,7 +177,7 @@ class AccidentsIT {
     }
 
     @Test
-    @Order(4)
+    @Order(5)
     void theEmergencyFileCarriesTheCallsWhileAllNodesAreStopped() {
         List<String> steps = Manual.blocks("The emergency file").stream()
                 .map(step -> step.replace("inventory", "work"))
@@ -202,7 +215,7 @@ class AccidentsIT {
     }
 
     @Test
-    @Order(5)
+    @Order(6)
     void thePoliciesAdmitMembersOfTheSameNamespaceAndNobodyElse() {
         shell("kubectl create namespace ingress");
         Pod stranger = new Namespace("ingress").idlePod("stranger", "app=stranger,gossip=member");
@@ -221,7 +234,7 @@ class AccidentsIT {
     }
 
     @Test
-    @Order(6)
+    @Order(7)
     void underADefaultDenialEachPolicyOpensWhatTheManualSays() {
         Pod stranger = new Namespace("ingress").pods("stranger").get(0);
         Pod work = pods.get(0);

@@ -7,7 +7,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/** The page {@code docs/kubernetes.md}, whose commands the tests run. */
+/** The pages about Kubernetes, whose commands the tests run. */
 final class Manual {
 
     private static final Pattern BLOCK = Pattern.compile("(?s)```\\w+\n(.*?) *```");
@@ -15,8 +15,12 @@ final class Manual {
     private Manual() {}
 
     static String text() {
+        return text("kubernetes.md");
+    }
+
+    private static String text(String page) {
         try {
-            return Files.readString(Path.of("../../docs/kubernetes.md"));
+            return Files.readString(Path.of("../../docs", page));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -24,7 +28,11 @@ final class Manual {
 
     /** The blocks of code in a section. */
     static List<String> blocks(String heading) {
-        String section = text().split("\n## " + heading + "\n", -1)[1].split("\n## ", -1)[0];
+        return blocks("kubernetes.md", heading);
+    }
+
+    static List<String> blocks(String page, String heading) {
+        String section = text(page).split("\n##+ " + heading + "\n", -1)[1].split("\n##+ ", -1)[0];
         return BLOCK.matcher(section).results().map(block -> block.group(1)).toList();
     }
 }

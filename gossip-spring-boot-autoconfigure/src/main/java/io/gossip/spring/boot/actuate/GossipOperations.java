@@ -13,6 +13,10 @@ import io.gossip.spring.boot.GossipPorts;
 import io.gossip.spring.boot.GossipProperties;
 import io.gossip.spring.boot.internal.ServiceWeight;
 import io.gossip.spring.boot.internal.node.NodeSupervisor;
+import io.gossip.spring.boot.internal.order.OrderSender;
+import io.gossip.spring.boot.internal.order.ServiceChange;
+import io.gossip.spring.boot.internal.order.ServiceChange.NewStatus;
+import io.gossip.spring.boot.internal.order.ServiceChange.NewWeight;
 import io.gossip.spring.boot.registry.ServiceStatus;
 import io.gossip.wire.Bytes;
 import java.util.List;
@@ -70,7 +74,9 @@ final class GossipOperations {
         /** Sets the weight of the service of this application. */
         WEIGHT("weight", "node"),
         /** Replaces the encryption key of the cluster. Whoever has the old key can read the new one. */
-        ROTATE_KEYS("key");
+        ROTATE_KEYS("key"),
+        /** Asks the named members to set the status or weight of their service. */
+        SET("nodes", "status", "weight", "force");
 
         @SuppressWarnings("ImmutableEnumChecker") // the list is unmodifiable
         private final List<String> fields;
@@ -166,9 +172,11 @@ final class GossipOperations {
      * @param node for {@code force-leave} the name of a member; for {@code join} the same, or a configured seed;
      *     for the operations that change this instance, its own name or nothing
      * @param prune for {@code force-leave}: whether all members forget the member at once
-     * @param status for {@code status}: the new status
+     * @param status for {@code status} and {@code set}: the new status
      * @param key for {@code rotate-keys}: the new key in base64
-     * @param weight for {@code weight}: the new weight
+     * @param weight for {@code weight} and {@code set}: the new weight
+     * @param nodes for {@code set}: names of members, separated by commas
+     * @param force for {@code set}: whether a service may lose its last instance
      * @return the result; status 400 and the reason as {@code error} if the operation is not possible
      */
     @WriteOperation
@@ -178,19 +186,35 @@ final class GossipOperations {
             @Nullable String prune,
             @Nullable String status,
             @Nullable String key,
-            @Nullable String weight) {
-        // The actuator would convert the values too, but its answer does not say what is wrong.
+            @Nullable String weight,
+            @Nullable String nodes,
+            @Nullable String force) {
         try {
-            return run(
-                    operation(operation),
-                    node,
-                    convert("prune", prune, Boolean.class, "true or false"),
-                    status,
-                    key,
-                    convert("weight", weight, Integer.class, "a whole number"));
-        } catch (IllegalArgumentException malformed) {
-            return refused(malformed);
+            // The actuator would convert the values too, but its answer does not say what is wrong.
+            Operation chosen = operation(operation);
+            Integer newWeight = convert("weight", weight, Integer.class, "a whole number");
+            checkIsPossibleHere(chosen, node);
+            return answer(
+                    switch (chosen) {
+                        case LEAVE -> leave();
+                        case FORCE_LEAVE -> forceLeave(required("node", node), isTrue("prune", prune));
+                        case JOIN -> join(required("node", node));
+                        case REACHABILITY -> reachability();
+                        case STATUS -> setStatus(required("status", status));
+                        case WEIGHT -> setWeight(required("weight", newWeight));
+                        case ROTATE_KEYS -> rotateKeys(required("key", key));
+                        case SET -> order(required("nodes", nodes), change(status, newWeight), isTrue("force", force));
+                    });
+        } catch (IllegalArgumentException | IllegalStateException impossible) {
+            return refused(impossible);
+        } catch (CompletionException failed) {
+            Throwable cause = failed.getCause();
+            return refused(cause == null ? failed : cause);
         }
+    }
+
+    private static boolean isTrue(String name, @Nullable String value) {
+        return Boolean.TRUE.equals(convert(name, value, Boolean.class, "true or false"));
     }
 
     /** The message leaves out the value, which may be a key in the wrong field. */
@@ -202,51 +226,29 @@ final class GossipOperations {
         }
     }
 
-    WebEndpointResponse<Map<String, Object>> run(
-            Operation operation,
-            @Nullable String node,
-            @Nullable Boolean prune,
-            @Nullable String status,
-            @Nullable String key,
-            @Nullable Integer weight) {
-        try {
-            if (operation != Operation.FORCE_LEAVE && operation != Operation.JOIN) {
-                checkIsThisNode(operation, node);
-            }
+    private void checkIsPossibleHere(Operation operation, @Nullable String node) {
+        String self = serf.self().name();
+        if (!OF_THIS_INSTANCE.contains(operation)) {
             // A node that sees only itself would report that all members have got the new key.
-            if (stopped.getAsBoolean() && !OF_THIS_INSTANCE.contains(operation)) {
+            if (stopped.getAsBoolean()) {
                 throw new IllegalStateException(NodeSupervisor.STOPPED_MESSAGE);
             }
-            Map<String, Object> result = switch (operation) {
-                case LEAVE -> leave();
-                case FORCE_LEAVE -> forceLeave(required("node", node), Boolean.TRUE.equals(prune));
-                case JOIN -> join(required("node", node));
-                case REACHABILITY -> reachability();
-                case STATUS -> setStatus(required("status", status));
-                case WEIGHT -> setWeight(required("weight", weight));
-                case ROTATE_KEYS -> rotateKeys(required("key", key));
-            };
-            return new WebEndpointResponse<>(new TreeMap<>(result));
-        } catch (IllegalArgumentException | IllegalStateException impossible) {
-            return refused(impossible);
-        } catch (CompletionException failed) {
-            Throwable cause = failed.getCause();
-            return refused(cause == null ? failed : cause);
-        }
-    }
-
-    private void checkIsThisNode(Operation operation, @Nullable String node) {
-        String self = serf.self().name();
-        if (node != null && !node.equals(self)) {
-            throw new IllegalArgumentException(
-                    "'" + operation.text() + "' changes the instance that is called, which is '" + self
-                            + "', but 'node' has another name. Post it to the actuator of that member");
+        } else if (node != null && !node.equals(self)) {
+            throw new IllegalArgumentException("'" + operation.text()
+                    + "' changes the instance that is called, which is '" + self
+                    + "', but 'node' has another name. Post it to the actuator of that member"
+                    + (operation == Operation.LEAVE ? "" : ", or use the operation 'set'"));
         }
     }
 
     private static WebEndpointResponse<Map<String, Object>> refused(Throwable reason) {
+        return answer(Map.of("error", String.valueOf(reason.getMessage())));
+    }
+
+    private static WebEndpointResponse<Map<String, Object>> answer(Map<String, Object> fields) {
         return new WebEndpointResponse<>(
-                Map.of("error", String.valueOf(reason.getMessage())), WebEndpointResponse.STATUS_BAD_REQUEST);
+                new TreeMap<>(fields),
+                fields.containsKey("error") ? WebEndpointResponse.STATUS_BAD_REQUEST : WebEndpointResponse.STATUS_OK);
     }
 
     private static <T> T required(String name, @Nullable T value) {
@@ -307,6 +309,19 @@ final class GossipOperations {
     private Map<String, Object> setWeight(int weight) {
         registered(serviceWeight).set(weight);
         return Map.of();
+    }
+
+    private Map<String, Object> order(String nodes, ServiceChange change, boolean force) {
+        return new OrderSender(serf).send(nodes, change, force).join().toMap();
+    }
+
+    private static ServiceChange change(@Nullable String status, @Nullable Integer weight) {
+        if ((status == null) == (weight == null)) {
+            throw new IllegalArgumentException("'set' needs either 'status' or 'weight'");
+        }
+        return weight != null
+                ? new NewWeight(weight)
+                : required("status", convert("status", status, NewStatus.class, "UP, OUT_OF_SERVICE or DOWN"));
     }
 
     private static <T> T registered(ObjectProvider<T> part) {

@@ -21,6 +21,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ThreadLocalRandom;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -87,6 +88,9 @@ public final class GossipServiceRegistry implements ServiceRegistry<GossipRegist
     private boolean acceptsTraffic = true;
     private List<GossipRegistration> registered = List.of();
     private List<GossipRegistration> offered = List.of();
+
+    private long revision = ThreadLocalRandom.current().nextLong();
+    private CompletableFuture<Void> lastChange = CompletableFuture.completedFuture(null);
 
     private OfferedTags offer = OfferedTags.NONE;
 
@@ -183,6 +187,7 @@ public final class GossipServiceRegistry implements ServiceRegistry<GossipRegist
             }
         }
         registration.status(wanted);
+        revision++;
         log.info("Set the status of {} to {}", registration, wanted);
     }
 
@@ -196,7 +201,22 @@ public final class GossipServiceRegistry implements ServiceRegistry<GossipRegist
                 .getMetadata()
                 .put(SelfReport.WEIGHT, Integer.toString(weight));
         refresh();
+        revision++;
         log.info("Set the weight of {} to {}", registration, weight);
+    }
+
+    /** Changes whenever a status or weight is set, and differs from the revisions before a restart. */
+    synchronized String revision() {
+        return Long.toHexString(revision);
+    }
+
+    synchronized List<GossipRegistration> registered() {
+        return registered;
+    }
+
+    /** Runs a task when the node has finished gossiping the last change of the tags. */
+    synchronized void whenGossiped(Runnable task) {
+        CompletableFuture<Void> unused = lastChange.whenComplete((done, failure) -> task.run());
     }
 
     /** Announces what an application reports about itself, as far as there is room, and nothing else that has changed. */
@@ -381,7 +401,7 @@ public final class GossipServiceRegistry implements ServiceRegistry<GossipRegist
                     ? serf.changeTags(changed, passingTags)
                     : serf.attachments().changeTags(changed, passingTags, layout.attachment);
             boolean mayShrink = size(all) <= room;
-            CompletableFuture<Void> unused = change.whenComplete((done, failure) -> {
+            lastChange = change.whenComplete((done, failure) -> {
                 if (failure instanceof ConfigurationException && mayShrink) {
                     writeLessThan(size(all));
                 } else if (failure != null && serf.state() == SerfState.ALIVE) {

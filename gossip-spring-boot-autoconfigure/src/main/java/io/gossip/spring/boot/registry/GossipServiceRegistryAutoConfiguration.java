@@ -27,6 +27,7 @@ import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Fallback;
+import org.springframework.context.annotation.Lazy;
 import org.springframework.core.env.Environment;
 
 /**
@@ -67,6 +68,13 @@ public final class GossipServiceRegistryAutoConfiguration {
             GossipServiceRegistry registry,
             ObjectProvider<GossipAutoServiceRegistration> registration) {
         return new Readiness(context, registry, registration);
+    }
+
+    @Bean(destroyMethod = "stop")
+    @Lazy(false)
+    @ConditionalOnMissingBean
+    OrderHandler gossipOrderHandler(Serf serf, GossipServiceRegistry registry) {
+        return new OrderHandler(serf, registry);
     }
 
     /** Active if {@code spring.cloud.service-registry.auto-registration.enabled} is true. */

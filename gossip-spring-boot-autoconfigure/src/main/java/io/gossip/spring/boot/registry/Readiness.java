@@ -1,5 +1,6 @@
 package io.gossip.spring.boot.registry;
 
+import io.gossip.spring.boot.internal.ServiceCheck;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -18,7 +19,7 @@ import org.springframework.context.event.EventListener;
  * change that the application makes in between. Events of child contexts are received as well; each counts for the
  * service of its own context. Services that are registered in code are withdrawn if all applications refuse traffic.
  */
-final class Readiness {
+final class Readiness implements ServiceCheck {
 
     private static final Logger log = LoggerFactory.getLogger(Readiness.class);
 
@@ -34,6 +35,7 @@ final class Readiness {
     private static final class Shared {
         private final ApplicationContext owner;
         private volatile boolean ownerAccepts;
+        private volatile boolean checkPasses = true;
         private volatile @Nullable AvailabilityChangeEvent<ReadinessState> latest;
 
         Shared(ApplicationContext owner, boolean ownerAccepts) {
@@ -115,9 +117,21 @@ final class Readiness {
         }
     }
 
+    @Override
+    public boolean passes() {
+        return shared.checkPasses;
+    }
+
+    @Override
+    public void passes(boolean passes) {
+        shared.checkPasses = passes;
+        tellRegistry(registration.getIfAvailable());
+    }
+
     private void tellRegistry(@Nullable GossipAutoServiceRegistration automatic) {
         synchronized (shared) {
-            registry.acceptsTraffic(shared.ownerAccepts && (automatic == null || !automatic.allRefuse()));
+            registry.acceptsTraffic(
+                    shared.ownerAccepts && shared.checkPasses && (automatic == null || !automatic.allRefuse()));
         }
     }
 

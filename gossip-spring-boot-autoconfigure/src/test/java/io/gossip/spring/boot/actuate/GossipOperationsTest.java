@@ -195,16 +195,16 @@ class GossipOperationsTest {
                 .run(context -> {
                     GossipOperations operations = context.getBean(GossipOperations.class);
                     assertThat(operations
-                                    .run(Operation.WEIGHT, null, null, null, null, -1)
+                                    .post("weight", null, null, null, null, "-1", null, null)
                                     .getBody())
                             .containsEntry("error", "weight is -1, but must be 0 or more");
                     assertThat(operations
-                                    .run(Operation.WEIGHT, null, null, null, null, null)
+                                    .post("weight", null, null, null, null, null, null, null)
                                     .getBody())
                             .containsEntry("error", "'weight' is missing");
 
                     assertThat(operations
-                                    .run(Operation.WEIGHT, null, null, null, null, 3)
+                                    .post("weight", null, null, null, null, "3", null, null)
                                     .getStatus())
                             .isEqualTo(200);
                     await().untilAsserted(() -> assertThat(b.catalog().instances("billing"))
@@ -215,13 +215,14 @@ class GossipOperationsTest {
 
     private static WebEndpointResponse<Map<String, Object>> status(
             ApplicationContext context, @Nullable String status) {
-        return context.getBean(GossipOperations.class).run(Operation.STATUS, null, null, status, null, null);
+        return context.getBean(GossipOperations.class).post("status", null, null, status, null, null, null, null);
     }
 
     /** Runs an operation; pruning is always requested. */
     private static WebEndpointResponse<Map<String, Object>> run(
             ApplicationContext context, Operation operation, @Nullable String node, @Nullable String key) {
-        return context.getBean(GossipOperations.class).run(operation, node, true, null, key, null);
+        return context.getBean(GossipOperations.class)
+                .post(operation.name(), node, "true", null, key, null, null, null);
     }
 
     private static void awaitBoth(ApplicationContext context) {

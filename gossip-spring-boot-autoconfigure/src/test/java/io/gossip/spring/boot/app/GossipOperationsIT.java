@@ -108,6 +108,15 @@ class GossipOperationsIT {
         "force-leave","node":"b","key":"KEY" | would ignore 'key'
         "reachability","node":"b"            | would ignore 'node'; it takes no other field
         "rotate-keys","key":"KEY","node":"a" | would ignore 'node'
+        "set","node":"a","status":"DOWN"     | would ignore 'node'; it takes nodes
+        "set","status":"DOWN"                | 'nodes' is missing
+        "set","nodes":" , ","status":"DOWN"  | 'nodes' has 0 names
+        "set","nodes":"a"                    | either 'status' or 'weight'
+        "set","nodes":"a","status":"KEY"     | 'status' must be UP, OUT_OF_SERVICE or DOWN
+        "set","nodes":"a","weight":-1        | weight is -1
+        "set","nodes":"a,b","status":"down"  | "b":{"result":"unknown"
+        "set","nodes":"a","status":"down"    | would leave 'inventory' without an instance
+        "set","nodes":"a","status":"UP","weight":1 | either 'status' or 'weight'
         """.replace("KEY", KEY).lines().map(line -> line.split(" +\\| ", 2)).forEach(row -> {
             ResponseEntity<String> refused =
                     post(endpoint, MediaType.APPLICATION_JSON, "{\"operation\":" + row[0] + "}");
