@@ -24,7 +24,6 @@ import com.tngtech.archunit.lang.ConditionEvents;
 import com.tngtech.archunit.lang.SimpleConditionEvent;
 import com.tngtech.archunit.library.dependencies.SliceAssignment;
 import com.tngtech.archunit.library.dependencies.SliceIdentifier;
-import io.gossip.internal.address.AdvertiseAddress;
 import io.gossip.memberlist.BroadcastQueue;
 import io.gossip.memberlist.MemberlistNode;
 import io.gossip.memberlist.internal.MemberlistLayer;
@@ -274,7 +273,7 @@ final class ArchitectureRules {
     static ArchRule codeOpensNoJdkSockets() {
         return noClasses()
                 .that()
-                .doNotHaveFullyQualifiedName(AdvertiseAddress.class.getName())
+                .doNotHaveFullyQualifiedName("io.gossip.internal.address.SystemInterfaces")
                 .and()
                 // It passes on what Netty asks of a selector provider.
                 .doNotHaveFullyQualifiedName("io.gossip.runtime.netty.OwnSelectors")

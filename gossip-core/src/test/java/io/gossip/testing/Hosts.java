@@ -5,9 +5,12 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.gossip.Gossip;
 import io.gossip.GossipBuilder;
 import io.gossip.GossipNode;
+import io.gossip.discovery.ServiceCatalog;
+import io.gossip.discovery.ServiceTags;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -95,7 +98,8 @@ public final class Hosts implements AutoCloseable {
     /**
      * Starts a node that listens on all interfaces of a host, in a process of its own.
      *
-     * @param settings {@code seeds=…}, {@code name=…} (by default that of the host) or {@code advertise=…}
+     * @param settings {@code seeds=…}, {@code name=…} (by default that of the host), {@code advertise=…},
+     *     {@code service=…}, or {@code dns=FILE} for a file with the addresses of each seed's name, one in a line
      */
     public Node node(String host, String... settings) {
         try {
@@ -153,6 +157,7 @@ public final class Hosts implements AutoCloseable {
     public static final class Node {
 
         private static final String MEMBERS = "members: ";
+        private static final String INSTANCES = "instances: ";
 
         private final Process process;
         private final Path output;
@@ -186,6 +191,15 @@ public final class Hosts implements AutoCloseable {
             return members;
         }
 
+        /** The instances that it lists now, such as {@code billing 10.0.0.1}. */
+        public List<String> instances() {
+            return lines().stream()
+                    .filter(line -> line.startsWith(INSTANCES))
+                    .reduce((earlier, later) -> later)
+                    .map(line -> List.of(line.substring(INSTANCES.length()).split(", ", -1)))
+                    .orElse(List.of());
+        }
+
         /** Ends the node without notifying the others. */
         public void kill() {
             try {
@@ -208,6 +222,11 @@ public final class Hosts implements AutoCloseable {
                 case "name" -> builder.name(value);
                 case "seeds" -> builder.seeds(value.split(","));
                 case "advertise" -> builder.advertise(value, 0);
+                case "service" -> builder.tags(Map.of(ServiceTags.SERVICE, value, ServiceTags.PORT, "8080"));
+                case "dns" ->
+                    builder.resolver((host, port) -> Files.readAllLines(Path.of(value)).stream()
+                            .map(ip -> new InetSocketAddress(ip, port))
+                            .toList());
                 case "quic" ->
                     builder.quic(true)
                             .credentials(Authority.Identity.load(Path.of(value)).credentials());
@@ -223,7 +242,13 @@ public final class Hosts implements AutoCloseable {
         }
     }
 
-    private static void print(GossipNode node) {
+    private static synchronized void print(GossipNode node) {
+        ServiceCatalog catalog = new ServiceCatalog(node.serf()::members);
+        System.out.println(Node.INSTANCES
+                + catalog.services().stream()
+                        .flatMap(service ->
+                                catalog.instances(service).stream().map(instance -> service + " " + instance.host()))
+                        .collect(Collectors.joining(", ")));
         System.out.println(Node.MEMBERS
                 + node.serf().members().stream()
                         .map(member -> member.name() + " " + member.status() + " " + member.address())

@@ -1,34 +1,23 @@
 package io.gossip.internal.address;
 
-import io.gossip.memberlist.OwnAddress;
 import io.gossip.memberlist.SeedAddress;
+import io.gossip.memberlist.internal.join.RoutedAddress;
 import io.gossip.runtime.DaemonThreadFactory;
 import io.gossip.runtime.EventLoop;
 import io.gossip.runtime.internal.Tasks;
 import io.gossip.transport.AddressLookup;
 import io.gossip.transport.IpLiteral;
 import io.gossip.wire.Address;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.net.DatagramSocket;
 import java.net.Inet4Address;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.InterfaceAddress;
-import java.net.NetworkInterface;
-import java.net.SocketException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Comparator;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
@@ -38,18 +27,18 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Chooses the address that a node announces if it listens on all interfaces and no address to advertise is set: the local address from
- * which this machine reaches the seeds. A connected UDP socket reports that address; no packet is sent.
+ * which this machine reaches the seeds.
  *
  * <p>If no seed gives an answer, the address comes from the network interfaces, in this order of preference: private addresses, the
  * interface with the default route, IPv4, the larger network. Linux bridges for local containers and virtual machines are ignored. A
  * machine without a network gets the loopback address until it has one.
  *
- * <p>The address stays the same as long as this machine has it, whatever interfaces are added.
+ * <p>The choice is repeated when this machine loses the address. {@code Relocation} corrects a wrong choice.
  *
  * <p>A node that listens on all interfaces encodes an IPv4 address in 4 bytes, whereas Go uses 16. Both forms are
  * valid.
  */
-public final class AdvertiseAddress implements OwnAddress {
+public final class AdvertiseAddress implements RoutedAddress {
 
     private static final Logger log = LoggerFactory.getLogger(AdvertiseAddress.class);
 
@@ -57,10 +46,6 @@ public final class AdvertiseAddress implements OwnAddress {
     private static final Duration TIMEOUT = Duration.ofSeconds(2);
 
     private static final InetAddress LOOPBACK = Addresses.literal("advertise", "127.0.0.1");
-
-    private static final Path LINUX_ROUTES = Path.of("/proc/net/route");
-    private static final Path LINUX_INTERFACES = Path.of("/sys/class/net");
-    private static final String DEFAULT_ROUTE = "00000000";
 
     /**
      * An address of this machine.
@@ -93,6 +78,8 @@ public final class AdvertiseAddress implements OwnAddress {
     private final List<SeedAddress> seeds;
     private final AddressLookup lookup;
     private final EventLoop loop;
+    private final Interfaces interfaces;
+    private final Executor background;
 
     /**
      * Chooses the address for one node.
@@ -102,6 +89,20 @@ public final class AdvertiseAddress implements OwnAddress {
      * @param loop the node's event loop, which is never blocked
      */
     public AdvertiseAddress(List<String> seeds, AddressLookup lookup, EventLoop loop) {
+        this(
+                seeds,
+                lookup,
+                loop,
+                new SystemInterfaces(),
+                task -> new DaemonThreadFactory("gossip-address")
+                        .newThread(task)
+                        .start());
+    }
+
+    AdvertiseAddress(
+            List<String> seeds, AddressLookup lookup, EventLoop loop, Interfaces interfaces, Executor background) {
+        this.interfaces = interfaces;
+        this.background = background;
         this.lookup = lookup;
         // Seeds with literal addresses first, so that a slow DNS server does not delay them.
         this.seeds = Addresses.parse(seeds, 0).stream()
@@ -113,14 +114,14 @@ public final class AdvertiseAddress implements OwnAddress {
     /** The address to start with; a loopback address if this machine has no other. Blocks for at most two seconds. */
     public InetAddress find() {
         CompletableFuture<InetAddress> found = new CompletableFuture<>();
-        inBackground(() -> found.complete(best()));
+        background.execute(() -> found.complete(best()));
         try {
             return found.get(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
         } catch (TimeoutException slow) {
-            return choose(candidates());
+            return choose(interfaces.candidates());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            return choose(candidates());
+            return choose(interfaces.candidates());
         } catch (ExecutionException impossible) {
             throw new AssertionError("the future is never failed", impossible);
         }
@@ -128,7 +129,7 @@ public final class AdvertiseAddress implements OwnAddress {
 
     @Override
     public void review(Address announced, Consumer<Address> then) {
-        inBackground(() -> {
+        background.execute(() -> {
             Address reviewed = review(announced);
             Tasks.executeUnlessClosed(loop, () -> then.accept(reviewed));
         });
@@ -136,20 +137,34 @@ public final class AdvertiseAddress implements OwnAddress {
 
     private Address review(Address announced) {
         InetAddress ip = announced.socketAddress().getAddress();
-        if (!ip.isLoopbackAddress() && isOfThisMachine(ip)) {
+        if (!ip.isLoopbackAddress() && interfaces.has(ip)) {
             return announced;
         }
         InetAddress best = best();
         return best.isLoopbackAddress() ? announced : Address.of(new InetSocketAddress(best, announced.port()));
     }
 
-    private static void inBackground(Runnable task) {
-        new DaemonThreadFactory("gossip-address").newThread(task).start();
+    @Override
+    public void routesTo(List<InetSocketAddress> targets, Consumer<List<Route>> then, Runnable noChoice) {
+        background.execute(() -> {
+            if (!interfaces.hasSeveralAddresses()) {
+                Tasks.executeUnlessClosed(loop, noChoice);
+                return;
+            }
+            List<Route> routes = new ArrayList<>();
+            for (InetSocketAddress target : targets) {
+                InetAddress source = interfaces.sourceFor(target);
+                if (source != null) {
+                    routes.add(new Route(target, source));
+                }
+            }
+            Tasks.executeUnlessClosed(loop, () -> then.accept(routes));
+        });
     }
 
     private InetAddress best() {
         InetAddress route = routeToSeeds();
-        return route == null ? choose(candidates()) : route;
+        return route == null ? choose(interfaces.candidates()) : route;
     }
 
     /** Prefers seeds on other machines: this node's own address may be among the seeds. */
@@ -157,7 +172,7 @@ public final class AdvertiseAddress implements OwnAddress {
         InetAddress itself = null;
         for (SeedAddress seed : seeds) {
             for (InetSocketAddress address : lookUp(seed)) {
-                InetAddress source = sourceFor(address);
+                InetAddress source = interfaces.sourceFor(address);
                 if (source != null && !source.equals(address.getAddress())) {
                     return source;
                 }
@@ -177,32 +192,8 @@ public final class AdvertiseAddress implements OwnAddress {
         }
     }
 
-    /**
-     * The local address from which packets to the target would be sent; null if there is no route or other machines cannot reach that
-     * address.
-     */
-    static @Nullable InetAddress sourceFor(InetSocketAddress target) {
-        try (DatagramSocket socket = new DatagramSocket()) {
-            socket.connect(target);
-            InetAddress source = socket.getLocalAddress();
-            return isReachableForOthers(source) ? source : null;
-        } catch (IOException | UncheckedIOException e) {
-            log.debug("No route to {}: {}", target, e.getMessage());
-            return null;
-        }
-    }
-
-    private static boolean isReachableForOthers(InetAddress ip) {
+    static boolean isReachableForOthers(InetAddress ip) {
         return !ip.isLoopbackAddress() && !ip.isLinkLocalAddress() && !ip.isAnyLocalAddress();
-    }
-
-    private static boolean isOfThisMachine(InetAddress ip) {
-        try {
-            return NetworkInterface.getByInetAddress(ip) != null;
-        } catch (SocketException e) {
-            log.debug("Cannot check whether this machine has the address {}", ip, e);
-            return true;
-        }
     }
 
     static InetAddress choose(List<Candidate> candidates) {
@@ -214,45 +205,5 @@ public final class AdvertiseAddress implements OwnAddress {
                         .thenComparing(Candidate::prefixLength))
                 .map(Candidate::ip)
                 .orElse(LOOPBACK);
-    }
-
-    private static List<Candidate> candidates() {
-        List<Candidate> candidates = new ArrayList<>();
-        try {
-            Set<String> defaultRoutes = interfacesWithDefaultRoute();
-            for (NetworkInterface networkInterface : Collections.list(NetworkInterface.getNetworkInterfaces())) {
-                String name = networkInterface.getName();
-                boolean defaultRoute = defaultRoutes.contains(name);
-                if (!networkInterface.isUp() || (isLinuxBridge(name) && !defaultRoute)) {
-                    continue;
-                }
-                for (InterfaceAddress address : networkInterface.getInterfaceAddresses()) {
-                    candidates.add(new Candidate(address.getAddress(), address.getNetworkPrefixLength(), defaultRoute));
-                }
-            }
-        } catch (SocketException e) {
-            log.warn("Cannot list the network interfaces", e);
-        }
-        return candidates;
-    }
-
-    private static boolean isLinuxBridge(String name) {
-        return Files.exists(LINUX_INTERFACES.resolve(name).resolve("bridge"));
-    }
-
-    /** Only known on Linux; elsewhere all interfaces count the same. */
-    private static Set<String> interfacesWithDefaultRoute() {
-        Set<String> names = new HashSet<>();
-        try {
-            for (String line : Files.readAllLines(LINUX_ROUTES, StandardCharsets.US_ASCII)) {
-                String[] columns = line.split("\\s+", 3);
-                if (columns.length == 3 && columns[1].equals(DEFAULT_ROUTE)) {
-                    names.add(columns[0]);
-                }
-            }
-        } catch (IOException e) {
-            log.debug("No routing table at {}", LINUX_ROUTES);
-        }
-        return names;
     }
 }

@@ -15,6 +15,8 @@ import io.gossip.memberlist.internal.content.Pages;
 import io.gossip.memberlist.internal.delegate.DelegateCalls;
 import io.gossip.memberlist.internal.delegate.DelegateInvoker;
 import io.gossip.memberlist.internal.join.AbsenceDetector;
+import io.gossip.memberlist.internal.join.AddressComparison;
+import io.gossip.memberlist.internal.join.AddressSearch;
 import io.gossip.memberlist.internal.join.AntiEntropy;
 import io.gossip.memberlist.internal.join.Joiner;
 import io.gossip.memberlist.internal.join.Reachability;
@@ -235,12 +237,18 @@ public final class NodeParts implements Transport.Handler, MemberlistLayer {
                 warnings);
         this.reachability = new Reachability(
                 config, loop, table, own, pendingAcks, sender, member -> exchange(member, ended -> {}), warnings);
-        this.relocation = new Relocation(config, loop, environment.ownAddress(), table, own, reachability);
+        Joiner.Exchange join = (seed, done) -> antiEntropy.exchange(seed, true, done);
         this.joiner = new Joiner(
                 environment.resolver(),
-                (seed, done) -> antiEntropy.exchange(seed, true, done),
+                join,
                 transport.localAddress().getPort(),
                 config.admission().requireNodeNames());
+        AddressComparison comparison =
+                new AddressComparison(config, loop, table, pendingAcks, sender, join, certified ? streamClient : null);
+        AddressSearch search =
+                new AddressSearch(config, loop, environment.random(), table, helpers, joiner, comparison);
+        this.relocation =
+                new Relocation(config, loop, environment.ownAddress(), table, own, reachability, search, join);
         this.rejoiner = new Rejoiner(
                 config,
                 loop,
@@ -272,7 +280,7 @@ public final class NodeParts implements Transport.Handler, MemberlistLayer {
                 certified ? new MissingKeys(loop, table, streamClient, config) : null,
                 packetKeys,
                 sender,
-                new RefutationRepeater(config, loop, table, sender, proofs),
+                new RefutationRepeater(config, loop, table, sender, proofs, own),
                 invoker,
                 badInput,
                 metrics);

@@ -5,16 +5,25 @@ import static org.assertj.core.api.Assertions.entry;
 import static org.awaitility.Awaitility.await;
 
 import io.gossip.testing.Hosts;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Which address a node announces on hosts with real networks, and how it follows them. */
 @Tag("slow")
 class AdvertiseAddressIT {
 
     private static final Duration SOON = Duration.ofSeconds(30);
+
+    /** For a busy machine. {@code HostHistoriesTest} checks the time that a move takes. */
+    private static final Duration PATIENCE = Duration.ofMinutes(2);
 
     @Test
     void onACloudServerWithDockerItIsTheOneThatLeadsToTheSeeds() {
@@ -57,6 +66,86 @@ class AdvertiseAddressIT {
                 assertThat(laptop.members()).containsEntry("home", "ALIVE 10.7.0.1:7946");
             });
         }
+    }
+
+    /** Swarm lists a task once it is healthy. The default route leads to a bridge that ends at the task's machine. */
+    @Test
+    void tasksOfASwarmMoveToTheOverlayWhenTheirNameResolves(@TempDir Path folder) throws IOException {
+        Path dns = Files.createFile(folder.resolve("dns"));
+        try (Hosts hosts = Hosts.create("t1", "t2", "t3")) {
+            List<Hosts.Node> tasks = new ArrayList<>();
+            for (int i = 1; i <= 3; i++) {
+                String host = "t" + i;
+                String guess = "172.18.0." + (2 + i % 2); // two tasks have the same one
+                hosts.ip(host, "addr add 10.0.1." + i + "/24 dev eth0");
+                addDeadEnd(hosts, host, guess + "/16");
+                hosts.ip(host, "route add default dev eth1");
+                Hosts.Node task = hosts.node(host, "seeds=tasks.billing", "service=billing", "dns=" + dns);
+                awaitInstances(List.of(task), "billing " + guess);
+                tasks.add(task);
+            }
+            Files.write(dns, List.of("10.0.1.1", "10.0.1.2", "10.0.1.3"));
+            awaitInstances(tasks, "billing 10.0.1.1", "billing 10.0.1.2", "billing 10.0.1.3");
+        }
+    }
+
+    @Test
+    void aLaptopWithASecondAdapterFollowsItsVpn() {
+        try (Hosts hosts = Hosts.create("office", "laptop")) {
+            hosts.address("office", "10.7.0.1");
+            addDeadEnd(hosts, "laptop", "172.20.0.1/20");
+            Hosts.Node office = hosts.node("office", "seeds=10.7.0.1", "service=billing");
+            Hosts.Node laptop = hosts.node("laptop", "seeds=10.7.0.1", "service=shop");
+            awaitInstances(List.of(laptop), "shop 172.20.0.1");
+            hosts.ip("laptop", "addr add 10.7.0.2/24 dev eth0");
+            awaitInstances(List.of(office, laptop), "billing 10.7.0.1", "shop 10.7.0.2");
+
+            hosts.ip("laptop", "addr flush dev eth0");
+            await().atMost(PATIENCE).untilAsserted(() -> {
+                assertThat(laptop.members()).containsEntry("laptop", "ALIVE 172.20.0.1:7946");
+                assertThat(office.members()).containsEntry("laptop", "FAILED 10.7.0.2:7946");
+            });
+            hosts.ip("laptop", "addr add 10.7.0.2/24 dev eth0");
+            await().atMost(PATIENCE)
+                    .untilAsserted(() -> assertThat(office.members()).containsEntry("laptop", "ALIVE 10.7.0.2:7946"));
+            awaitInstances(List.of(office, laptop), "billing 10.7.0.1", "shop 10.7.0.2");
+        }
+    }
+
+    /** A task also has a link-local interface, and Cloud Map lists the tasks late and in part. */
+    @Test
+    void tasksOfEcsKeepTheirFirstAddress(@TempDir Path folder) throws IOException {
+        Path dns = Files.createFile(folder.resolve("dns"));
+        try (Hosts hosts = Hosts.create("t1", "t2")) {
+            List<Hosts.Node> tasks = new ArrayList<>();
+            for (int i = 1; i <= 2; i++) {
+                addDeadEnd(hosts, "t" + i, "169.254.172.2/22");
+                hosts.address("t" + i, "10.0.1." + i);
+                Hosts.Node task = hosts.node("t" + i, "seeds=billing.shop", "service=billing", "dns=" + dns);
+                awaitInstances(List.of(task), "billing 10.0.1." + i);
+                tasks.add(task);
+            }
+            Files.write(dns, List.of("10.0.1.2"));
+            awaitInstances(tasks, "billing 10.0.1.1", "billing 10.0.1.2");
+        }
+    }
+
+    /** Adds an adapter that no other host reaches. */
+    private static void addDeadEnd(Hosts hosts, String host, String address) {
+        hosts.ip(host, "link add eth1 type veth peer name end1");
+        hosts.ip(host, "addr add " + address + " dev eth1");
+        hosts.ip(host, "link set eth1 up");
+        hosts.ip(host, "link set end1 up");
+        // Linux would otherwise answer for this address on eth0 as well.
+        hosts.ip(host, "rule add priority 1 iif eth0 to " + address + " blackhole");
+        hosts.ip(host, "rule add priority 2 table local");
+        hosts.ip(host, "rule del priority 0");
+    }
+
+    private static void awaitInstances(List<Hosts.Node> nodes, String... instances) {
+        await().atMost(PATIENCE)
+                .untilAsserted(() -> assertThat(nodes)
+                        .allSatisfy(node -> assertThat(node.instances()).containsExactlyInAnyOrder(instances)));
     }
 
     @Test

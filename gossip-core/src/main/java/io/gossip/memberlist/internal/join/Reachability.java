@@ -150,7 +150,7 @@ public final class Reachability implements PendingAcks.Listener, MemberTable.Lis
         reached();
     }
 
-    /** Called when another node pings this one, which always happens at the announced address. */
+    /** Called when another node pings this one, at the announced address unless an {@link AddressComparison} runs. */
     public void pinged() {
         if (asking) {
             reached();

@@ -15,7 +15,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Moves this node when its machine gets another address, for example when a laptop changes networks.
+ * Moves this node when its address does not work: its machine has lost the address, or the cluster reaches the node
+ * {@linkplain AddressComparison only at another one}. A change of names, routes or interfaces is no reason in itself.
  *
  * <p>A member leaves at the old address before it joins at the new one, because Go nodes ignore a known name at a
  * different address. Its own view of the other nodes remains unchanged in the meantime.
@@ -36,6 +37,8 @@ public final class Relocation {
     private final MemberTable table;
     private final OwnState own;
     private final Reachability reachability;
+    private final AddressSearch search;
+    private final Joiner.Exchange join;
     private final long leaveNanos;
     private final boolean seeksOthers;
     private Runnable moved = () -> {};
@@ -48,12 +51,16 @@ public final class Relocation {
             OwnAddress ownAddress,
             MemberTable table,
             OwnState own,
-            Reachability reachability) {
+            Reachability reachability,
+            AddressSearch search,
+            Joiner.Exchange join) {
         this.loop = loop;
         this.ownAddress = ownAddress;
         this.table = table;
         this.own = own;
         this.reachability = reachability;
+        this.search = search;
+        this.join = join;
         this.seeksOthers = config.rejoin().seeds().stream()
                 .anyMatch(seed -> !SeedAddress.parse(seed, ANY_PORT).isLoopback());
         this.leaveNanos = ROUNDS * config.gossip().interval().toNanos();
@@ -77,13 +84,27 @@ public final class Relocation {
     public void start(Runnable moved) {
         this.moved = moved;
         if (ownAddress != OwnAddress.FIXED) {
-            next = loop.schedule(REVIEW_NANOS, this::review);
+            reviewIn(REVIEW_NANOS);
         }
     }
 
     public void stop() {
         stopped = true;
+        search.stop();
         Tasks.cancel(next);
+    }
+
+    private void reviewIn(long nanos) {
+        if (!stopped) {
+            next = loop.schedule(Math.max(0, nanos), this::review);
+        }
+    }
+
+    /** Fetches the news that went to the old address, such as the move of another node on this machine. */
+    private void catchUp() {
+        table.selectAlive(1, any -> true)
+                .forEach(member -> join.with(member.address().socketAddress(), failure -> {}));
+        review();
     }
 
     private void review() {
@@ -95,21 +116,40 @@ public final class Relocation {
             return;
         }
         Address before = table.self().address();
-        if (address.equals(before)) {
-            next = loop.schedule(REVIEW_NANOS, this::review);
-            return;
+        if (!address.equals(before)) {
+            log.info("The address of this machine has changed: moving from {} to {}", before, address);
+            move(address, () -> {});
+        } else if (seeksOthers && ownAddress instanceof RoutedAddress machine) {
+            long dueAt = loop.nanoTime() + REVIEW_NANOS;
+            search.search(
+                    machine, found -> found.ifPresentOrElse(this::correct, () -> reviewIn(dueAt - loop.nanoTime())));
+        } else {
+            reviewIn(REVIEW_NANOS);
         }
-        log.info("The address of this machine has changed: moving from {} to {}", before, address);
+    }
+
+    private void correct(AddressComparison.Better better) {
+        log.info(
+                "The node at {} does not reach this one at {}: moving to {}, which it reaches",
+                Address.of(better.helper()),
+                table.self().address(),
+                better.address());
+        // Gossip may not get there: the helper can have a wrong address too.
+        move(better.address(), () -> join.with(better.helper(), failure -> {}));
+    }
+
+    private void move(Address address, Runnable then) {
         reachability.stop();
         boolean known = table.size() > 1 && !own.isWithdrawn();
         if (known) {
             own.withdraw();
         }
         next = loop.schedule(known ? leaveNanos : 0, () -> {
-            next = loop.schedule(REVIEW_NANOS, this::review);
+            next = loop.schedule(REVIEW_NANOS, this::catchUp);
             own.appear(address);
             reachability.moved();
             moved.run();
+            then.run();
         });
     }
 }

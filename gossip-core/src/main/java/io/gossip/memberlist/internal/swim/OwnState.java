@@ -24,6 +24,7 @@ import io.gossip.wire.NodeState;
 import io.gossip.wire.Versions;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
@@ -40,6 +41,9 @@ import org.slf4j.LoggerFactory;
 public final class OwnState {
 
     private static final Logger log = LoggerFactory.getLogger(OwnState.class);
+
+    /** A node gets this many pings in about two minutes. */
+    private static final int MOVE_REPEATS = 120;
 
     private final MemberlistConfig config;
     private final MemberTable table;
@@ -60,6 +64,10 @@ public final class OwnState {
     /** The address for which the log already contains the warning that another node announces it as well. */
     private @Nullable Address toldOfTwin;
 
+    /** The last incarnation at an earlier address. */
+    private long formerIncarnation;
+
+    private int moveRepeats;
     private Versions versions;
     private long incarnation;
     private boolean leaving;
@@ -169,9 +177,23 @@ public final class OwnState {
         MemberEntry self = table.self();
         if (!address.equals(self.address())) {
             formerAddresses.add(self.address());
+            formerIncarnation = incarnation;
+            moveRepeats = MOVE_REPEATS;
         }
         withdrawn = nameless;
         announce(address, self.meta(), NOTHING);
+    }
+
+    /**
+     * The leave from this node's earlier address, which does not affect a member that knows the present one. Empty once
+     * it has been repeated often enough since the node moved, or last heard of the earlier address.
+     */
+    Optional<Dead> repeatFormerLeave() {
+        if (moveRepeats == 0 || withdrawn || leaving) {
+            return Optional.empty();
+        }
+        moveRepeats--;
+        return Optional.of(new Dead(formerIncarnation, config.name(), config.name()));
     }
 
     /**
@@ -202,8 +224,11 @@ public final class OwnState {
         }
         MemberEntry self = table.self();
         boolean moved = !self.address().equals(message.address());
-        if ((moved && (formerAddresses.contains(message.address()) || !validator.isAllowed(message)))
-                || !validator.isCredible(message.incarnation(), self)) {
+        if (moved && formerAddresses.contains(message.address())) {
+            moveRepeats = MOVE_REPEATS;
+            return;
+        }
+        if ((moved && !validator.isAllowed(message)) || !validator.isCredible(message.incarnation(), self)) {
             return;
         }
         if (moved) {

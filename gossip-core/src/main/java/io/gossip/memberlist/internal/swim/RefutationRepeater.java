@@ -8,6 +8,7 @@ import io.gossip.memberlist.internal.table.MemberEntry;
 import io.gossip.memberlist.internal.table.MemberTable;
 import io.gossip.runtime.EventLoop;
 import io.gossip.wire.Message.Alive;
+import io.gossip.wire.Message.Dead;
 import io.gossip.wire.Message.Ping;
 import io.gossip.wire.Message.Suspect;
 import io.gossip.wire.NodeState;
@@ -32,6 +33,10 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>These limits keep an attacker from using corrections to amplify traffic. A node that died recently is told only if
  * it announces incarnation 1, as new processes do; telling the others too would raise the number of false positives.
+ *
+ * <p>A member that missed this node's move would keep the earlier address for as long as the node answers there. A ping
+ * does not show to which address it was sent, so for a while each member that pings is told of the move. That answer
+ * has two packets, and goes to the member's announced address even if the ping came from another one.
  */
 public final class RefutationRepeater {
 
@@ -42,18 +47,25 @@ public final class RefutationRepeater {
     private final MemberTable table;
     private final PacketSender sender;
     private final Proofs proofs;
+    private final OwnState own;
     private @Nullable MemberEntry wronged;
     private long accusedAt;
     private boolean told;
     private boolean returnerTold;
 
     public RefutationRepeater(
-            MemberlistConfig config, EventLoop loop, MemberTable table, PacketSender sender, Proofs proofs) {
+            MemberlistConfig config,
+            EventLoop loop,
+            MemberTable table,
+            PacketSender sender,
+            Proofs proofs,
+            OwnState own) {
         this.config = config;
         this.loop = loop;
         this.table = table;
         this.sender = sender;
         this.proofs = proofs;
+        this.own = own;
     }
 
     /** Starts the next packet. */
@@ -85,6 +97,16 @@ public final class RefutationRepeater {
         if (wronged != null && accusedAt < wronged.incarnation()) {
             tell(ping.sourceNode(), replyTo, wronged);
         }
+        MemberEntry member = table.get(ping.sourceNode());
+        if (!told && member != null) {
+            own.repeatFormerLeave().ifPresent(leave -> tellOfMove(member, leave));
+        }
+    }
+
+    private void tellOfMove(MemberEntry member, Dead leave) {
+        told = true;
+        sender.sendAlone(leave, member);
+        sender.sendAlone(proofs.forGossip(table.self().announcement()), member);
     }
 
     /** Called for each gossiped announcement. */
