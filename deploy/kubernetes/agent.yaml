@@ -31,7 +31,6 @@ spec:
       automountServiceAccountToken: false
       securityContext:
         runAsNonRoot: true
-        runAsUser: 10001
         seccompProfile: { type: RuntimeDefault }
       containers:
         - name: app

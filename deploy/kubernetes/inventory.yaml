@@ -35,8 +35,7 @@ spec:                                     # no replicas, or each apply would ove
       enableServiceLinks: false           # their variables can look like Spring's properties
       automountServiceAccountToken: false
       securityContext:
-        runAsNonRoot: true
-        runAsUser: 10001
+        runAsNonRoot: true                # needs a numeric USER in the image, or runAsUser, which OpenShift rejects
         seccompProfile: { type: RuntimeDefault }
       containers:
         - name: app

@@ -253,6 +253,12 @@ class AccidentsIT {
         assertThat(caller.reaches(work, GRPC)).isTrue();
         assertThat(caller.reaches(stranger, HTTP)).isFalse();
 
+        int istioTunnel = 15008;
+        assertThat(caller.reaches(work, istioTunnel)).isFalse();
+        depot.kubectl("apply -f " + MANIFESTS.resolve("ambient.yaml"));
+        patiently().until(() -> caller.reaches(work, istioTunnel));
+        assertThat(stranger.reaches(work, istioTunnel)).isFalse();
+
         depot.kubectl("delete -f " + MANIFESTS.resolve("calls.yaml"));
         patiently().until(() -> !caller.reaches(work, HTTP));
         patiently().until(() -> caller.reaches(work, GOSSIP_PORT));

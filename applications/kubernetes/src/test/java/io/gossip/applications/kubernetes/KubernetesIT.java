@@ -306,6 +306,16 @@ class KubernetesIT {
         // The autoscaler has added the second pod, and applying the manifests again has not removed it.
         assertThat(sample.pods("inventory")).isEqualTo(inventories);
         sample.kubectl("delete horizontalpodautoscaler --all");
+
+        // OpenShift assigns an id that the image does not know, in the root group.
+        sample.kubectl("""
+                patch deployment gossip-agent --patch '{"spec": {"replicas": 1, "template": {"spec":
+                    {"securityContext": {"runAsUser": 1000680000, "runAsGroup": 0}}}}}'""");
+        Pod assigned = sample.awaitReady("gossip-agent", 1).get(0);
+        assertThat(shell("grep ^Uid /proc/" + assigned.pid() + "/status")).contains("1000680000");
+        patiently()
+                .untilAsserted(() -> assertThat(assigned.get(7980, "/actuator/gossiptargets"))
+                        .contains(storefront.ip()));
         sample.close();
     }
 

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class ManifestsTest {
@@ -24,6 +26,15 @@ class ManifestsTest {
                 .contains(agent.substring(agent.indexOf("  strategy:"), agent.indexOf("image:")))
                 .endsWith(
                         agent.substring(agent.indexOf("- { name: GOSSIP_SEEDS"), agent.indexOf("---\napiVersion: v1")));
+    }
+
+    @Test
+    void noManifestSetsAUserIdBecauseOpenShiftAssignsIt() throws IOException {
+        try (Stream<Path> manifests = Files.list(Namespace.MANIFESTS)) {
+            assertThat(manifests)
+                    .isNotEmpty()
+                    .allSatisfy(file -> assertThat(file).content().doesNotContain("runAsUser:"));
+        }
     }
 
     private static String read(String manifest) throws IOException {
