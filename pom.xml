@@ -321,6 +321,50 @@
                     <artifactId>spring-boot-maven-plugin</artifactId>
                     <version>${spring-boot.version}</version>
                 </plugin>
+                <plugin>
+                    <groupId>org.codehaus.mojo</groupId>
+                    <artifactId>exec-maven-plugin</artifactId>
+                    <version>3.5.1</version>
+                </plugin>
+                <!--
+                    Gradle takes the highest version that any POM names, so ours would upgrade an application's Spring Boot
+                    and Spring Cloud. Naming the oldest versions instead would break builds that import no BOM. So the
+                    starter and its two libraries also publish Gradle's own metadata, in which the second plugin turns our
+                    versions into preferences. Gradle uses those only if the application has no version of its own.
+                -->
+                <plugin>
+                    <groupId>org.gradlex</groupId>
+                    <artifactId>gradle-module-metadata-maven-plugin</artifactId>
+                    <version>1.2</version>
+                    <executions>
+                        <execution>
+                            <goals>
+                                <goal>gmm</goal>
+                            </goals>
+                        </execution>
+                    </executions>
+                </plugin>
+                <plugin>
+                    <artifactId>maven-antrun-plugin</artifactId>
+                    <version>3.2.0</version>
+                    <executions>
+                        <execution>
+                            <id>prefer-versions</id>
+                            <phase>package</phase>
+                            <goals>
+                                <goal>run</goal>
+                            </goals>
+                            <configuration>
+                                <target>
+                                    <property name="metadata" value="${project.build.directory}/publications/maven/module.json" />
+                                    <replaceregexp file="${metadata}" flags="g" match='("(org.springframework|tools.jackson)[^}]*)"requires"' replace='\1"prefers"' />
+                                    <!-- The core does not run on Netty 4.1, which a program without Spring may have. -->
+                                    <replaceregexp file="${metadata}" flags="g" match='("io.netty"[^}]*)"requires"' replace='\1"requires": "[4.2,4.3)", "prefers"' />
+                                </target>
+                            </configuration>
+                        </execution>
+                    </executions>
+                </plugin>
                 <!-- Asks Git for the commit. The plugin git-commit-id misreads a worktree, or else fails outside a repository. -->
                 <plugin>
                     <groupId>org.codehaus.mojo</groupId>
@@ -418,6 +462,13 @@
     </build>
 
     <profiles>
+        <!-- Builds without tests. The profile of the same name in sample-app then starts the demo. -->
+        <profile>
+            <id>demo</id>
+            <properties>
+                <maven.test.skip>true</maven.test.skip>
+            </properties>
+        </profile>
         <!-- Adds the tests tagged as slow. -->
         <profile>
             <id>all-tests</id>

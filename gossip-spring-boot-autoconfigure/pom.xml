@@ -1,5 +1,6 @@
 <?xml version="1.0" encoding="UTF-8"?>
 <project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance" xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+    <!-- do_not_remove: published-with-gradle-metadata -->
     <modelVersion>4.0.0</modelVersion>
 
     <parent>
@@ -256,6 +257,10 @@
                         <classpathDependencyExclude>org.springframework.cloud:spring-cloud-gateway-server-webflux</classpathDependencyExclude>
                         <classpathDependencyExclude>org.springframework.cloud:spring-cloud-gateway-server-webmvc</classpathDependencyExclude>
                     </classpathDependencyExcludes>
+                    <systemPropertyVariables>
+                        <!-- ClassConditionsTest reads those jars too. The first word makes Maven turn the list into text. -->
+                        <compile.class.path>entries ${project.compileClasspathElements}</compile.class.path>
+                    </systemPropertyVariables>
                 </configuration>
             </plugin>
             <plugin>
@@ -287,6 +292,14 @@
                         </path>
                     </annotationProcessorPaths>
                 </configuration>
+            </plugin>
+            <!-- The metadata for Gradle; see the parent. -->
+            <plugin>
+                <groupId>org.gradlex</groupId>
+                <artifactId>gradle-module-metadata-maven-plugin</artifactId>
+            </plugin>
+            <plugin>
+                <artifactId>maven-antrun-plugin</artifactId>
             </plugin>
         </plugins>
     </build>
