@@ -1,18 +1,14 @@
 package io.gossip.spring.boot.app;
 
-import static java.util.Map.entry;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.GossipNode;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.io.File;
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.TimeUnit;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
@@ -25,6 +21,7 @@ import org.springframework.cloud.context.named.NamedContextFactory;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.util.ClassUtils;
 
 /**
  * Starts an application with all auto-configurations, once without each optional library. Each start is a process whose class path lacks
@@ -33,42 +30,23 @@ import org.springframework.context.annotation.Configuration;
 @Tag("slow")
 class OptionalLibrariesIT {
 
-    private static final Pattern OPTIONAL =
-            Pattern.compile("<artifactId>([^<]+)</artifactId>\\s*<optional>true</optional>");
+    /** Libraries that the starter uses, and that come with its optional dependencies. */
+    private static final List<String> INDIRECT = List.of(
+            "grpc-api",
+            "jackson-databind",
+            "micrometer-core",
+            "spring-boot-actuator",
+            "spring-cloud-context",
+            "spring-web");
 
-    private static final String SERVLET_STACK = "spring-boot-(tomcat|servlet|webmvc)";
-
-    /**
-     * Libraries, and those that cannot be there without them. The POM's other optional libraries are left out alone. Some keys are not in
-     * the POM: they are what remains of an optional library if only its upper half is missing.
-     */
-    private static final Map<String, String> DEPENDENTS = Map.ofEntries(
-            entry("grpc-api", "grpc-.*|spring-grpc-core"),
-            entry("jackson-core", "jackson-databind|spring-boot-jackson|spring-cloud-bus"),
-            entry("jackson-databind", "spring-boot-jackson|spring-cloud-bus"),
-            entry("jakarta.servlet-api", SERVLET_STACK + "|tomcat-embed-.*|spring-webmvc"),
-            entry("micrometer-core", "spring-boot-micrometer-metrics|micrometer-jakarta9"),
-            entry("reactor-core", "spring-webflux|spring-cloud-(loadbalancer|bus)|spring-integration-core"),
-            entry("spring-boot-actuator", "spring-boot-actuator-autoconfigure"),
-            entry("spring-boot-web-server", SERVLET_STACK),
-            entry("spring-cloud-commons", "spring-cloud-.*"),
-            entry("spring-cloud-context", "spring-cloud-(loadbalancer|bus)"),
-            entry("spring-test", "spring-boot-test.*"),
-            entry(
-                    "spring-web",
-                    SERVLET_STACK + "|spring-boot-(web-server|http-.*)|spring-web(mvc|flux)|spring-cloud-loadbalancer"),
-            entry("spring-webmvc", "spring-boot-webmvc"));
-
-    private static final List<String> CLASS_PATH =
-            List.of(System.getProperty("java.class.path").split(File.pathSeparator));
+    private static final List<String> CLASS_PATH = Libraries.testClassPath();
+    private static final Libraries LIBRARIES = new Libraries(CLASS_PATH);
 
     /** Without those that the POM keeps out of all tests, so that they are missing from every start. */
-    static Stream<String> libraries() throws IOException {
-        Stream<String> declared = OPTIONAL.matcher(Files.readString(Path.of("pom.xml")))
-                .results()
-                .map(match -> match.group(1))
+    static Stream<String> libraries() {
+        Stream<String> declared = Libraries.optional().stream()
                 .filter(library -> !without(library).equals(CLASS_PATH));
-        return Stream.concat(declared, DEPENDENTS.keySet().stream()).distinct().sorted();
+        return Stream.concat(declared, INDIRECT.stream()).sorted();
     }
 
     @ParameterizedTest
@@ -81,8 +59,7 @@ class OptionalLibrariesIT {
                         "-XX:TieredStopAtLevel=1",
                         "-XX:+UseSerialGC",
                         "-cp",
-                        String.join(
-                                File.pathSeparator, without(library + "|" + DEPENDENTS.getOrDefault(library, library))),
+                        String.join(File.pathSeparator, without(library)),
                         Application.class.getName(),
                         "--spring.application.name=shop",
                         "--server.port=0",
@@ -106,10 +83,10 @@ class OptionalLibrariesIT {
                 .doesNotContain("NoClassDefFoundError", "ClassNotFoundException");
     }
 
-    private static List<String> without(String libraries) {
-        Pattern jars = Pattern.compile("(" + libraries + ")-\\d.*\\.jar");
+    /** Also leaves out the libraries whose POMs require this one. */
+    private static List<String> without(String library) {
         return CLASS_PATH.stream()
-                .filter(path -> !jars.matcher(new File(path).getName()).matches())
+                .filter(entry -> !LIBRARIES.broughtBy(Libraries.nameOf(entry)).contains(library))
                 .toList();
     }
 
@@ -122,7 +99,9 @@ class OptionalLibrariesIT {
         public static void main(String[] args) {
             try (ConfigurableApplicationContext context = SpringApplication.run(Application.class, args)) {
                 context.getBean(GossipNode.class);
-                if (context.containsBean("loadBalancerClientFactory")) {
+                // Without spring-web, Spring's own configuration for a service cannot be loaded.
+                if (context.containsBean("loadBalancerClientFactory")
+                        && ClassUtils.isPresent("org.springframework.http.HttpHeaders", null)) {
                     // The configurations for one service are only loaded when it is called.
                     NamedContextFactory<?> services =
                             (NamedContextFactory<?>) context.getBean("loadBalancerClientFactory");

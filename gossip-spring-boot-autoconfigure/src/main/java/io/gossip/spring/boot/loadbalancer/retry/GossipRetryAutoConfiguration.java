@@ -33,6 +33,7 @@ import org.springframework.context.annotation.ImportRuntimeHints;
 import org.springframework.http.client.ClientHttpRequestInterceptor;
 import org.springframework.web.client.RestTemplate;
 import org.springframework.web.reactive.function.client.WebClient;
+import org.springframework.web.server.ServerWebExchange;
 
 /**
  * Lets each call go to the best instance, and to another one if that refuses connections. An idempotent call is repeated there. Any
@@ -104,7 +105,7 @@ public final class GossipRetryAutoConfiguration {
 
     @Configuration(proxyBeanMethods = false)
     @ConditionalOnSetting(RETRY_REFUSED)
-    @ConditionalOnClass(ReactiveLoadBalancerClientFilter.class)
+    @ConditionalOnClass({ReactiveLoadBalancerClientFilter.class, ServerWebExchange.class})
     static class WebFluxGateway {
 
         @Bean
