@@ -109,4 +109,40 @@
             </plugin>
         </plugins>
     </build>
+
+    <profiles>
+        <!-- DemoLauncher runs in Maven's own process, so the demo stops however Maven ends. -->
+        <profile>
+            <id>demo</id>
+            <build>
+                <plugins>
+                    <plugin>
+                        <groupId>org.codehaus.mojo</groupId>
+                        <artifactId>exec-maven-plugin</artifactId>
+                        <executions>
+                            <execution>
+                                <phase>package</phase>
+                                <goals>
+                                    <goal>java</goal>
+                                </goals>
+                                <configuration>
+                                    <mainClass>io.gossip.sample.SampleApplication</mainClass>
+                                    <arguments>
+                                        <argument>demo</argument>
+                                    </arguments>
+                                    <systemProperties>
+                                        <!-- Tells the launcher which jar to start. -->
+                                        <systemProperty>
+                                            <key>java.class.path</key>
+                                            <value>${project.build.directory}/${project.build.finalName}.jar</value>
+                                        </systemProperty>
+                                    </systemProperties>
+                                </configuration>
+                            </execution>
+                        </executions>
+                    </plugin>
+                </plugins>
+            </build>
+        </profile>
+    </profiles>
 </project>

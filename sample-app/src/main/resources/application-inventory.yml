@@ -8,3 +8,4 @@ server:
 
 sample:
   start-page: /stock/espresso-cups
+  warm-up-path: /stock/espresso-cups

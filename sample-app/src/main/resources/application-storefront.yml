@@ -27,3 +27,6 @@ gossip:
 logging:
   level:
     org.springframework.cloud.loadbalancer: error
+
+sample:
+  warm-up-path: /api/cluster

@@ -20,5 +20,7 @@ logging:
   level:
     root: warn
     io.gossip: info
+    # Netty warns on a machine without a network, which makes no difference here.
+    io.netty.util.internal.MacAddressUtil: error
   pattern:
     console: "%d{HH:mm:ss.SSS} %-5level %msg%n%ex"

@@ -49,7 +49,7 @@ enum Role {
         SpringApplication application = new SpringApplication(sources());
         application.setAdditionalProfiles(profiles());
         application.setDefaultProperties(defaults(child, springOptions));
-        application.addListeners(new ReadyMessage());
+        application.addListeners(new WarmUp(), new ReadyMessage());
         if (this == INVENTORY) {
             application.addInitializers(context -> context.getBeanFactory().registerSingleton("sickness", sickness));
         }

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.sample.Http;
 import io.gossip.sample.storefront.InventoryClient.Stock;
+import java.util.ArrayList;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.springframework.http.HttpStatus;
 import org.springframework.test.web.servlet.assertj.MockMvcTester;
@@ -45,6 +47,21 @@ class ProductControllerTest {
                          "attempts": [{"instance": "inventory-1", "failure": "connection refused"},
                                       {"instance": "inventory-2", "failure": null}]}
                         """);
+    }
+
+    @Test
+    void theFirstCallAndCallsByProductHaveAKey() {
+        List<String> keys = new ArrayList<>();
+        MockMvcTester http = storefront((sku, key) -> {
+            keys.add(key);
+            return new Stock(1, "inventory-1");
+        });
+
+        for (String query : List.of("", "", "?byProduct=true")) {
+            assertThat(http.get().uri("/api/products/milk-jug" + query)).hasStatusOk();
+        }
+
+        assertThat(keys).containsExactly("milk-jug", null, "milk-jug");
     }
 
     @Test
