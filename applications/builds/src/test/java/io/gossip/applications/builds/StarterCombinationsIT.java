@@ -93,9 +93,11 @@ class StarterCombinationsIT {
             properties.add("spring.cloud.config.discovery.service-id=inventory");
         }
         if (starters.contains(Starter.WEBFLUX_GATEWAY)) {
-            // This gateway refuses to run in a servlet application, and the two gateways define the same beans.
+            // This gateway refuses to run in a servlet application, which the other gateway needs.
             properties.add("spring.main.web-application-type=reactive");
             properties.add("spring.cloud.gateway.server.webmvc.enabled=false");
+            properties.add("spring.autoconfigure.exclude="
+                    + "org.springframework.cloud.gateway.server.mvc.filter.FilterAutoConfiguration");
         }
         if (starters.contains(Starter.GRPC_SERVER)) {
             // In a servlet container, gRPC needs HTTP/2.

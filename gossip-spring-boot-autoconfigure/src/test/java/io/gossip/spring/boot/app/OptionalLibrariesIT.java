@@ -65,6 +65,8 @@ class OptionalLibrariesIT {
                         "--server.port=0",
                         "--gossip.bind-port=0",
                         "--gossip.seeds=",
+                        // Without Jackson, the bus starts neither with Gossip nor without it.
+                        "--spring.cloud.bus.enabled=" + !library.startsWith("jackson"),
                         "--management.endpoints.web.exposure.include=*",
                         "--management.endpoint.gossip.access=unrestricted",
                         "--management.info.gossip.enabled=true",
