@@ -24,6 +24,7 @@
 
     <modules>
         <module>agent</module>
+        <module>builds</module>
         <module>clients</module>
         <module>config</module>
         <module>containers</module>

@@ -155,6 +155,7 @@ public final class GossipServiceRegistryAutoConfiguration {
 
             @Configuration(proxyBeanMethods = false)
             @ConditionalOnWebApplication(type = ConditionalOnWebApplication.Type.SERVLET)
+            @ConditionalOnClass(name = "jakarta.servlet.Filter")
             static class Servlet {
 
                 @Bean
@@ -166,6 +167,7 @@ public final class GossipServiceRegistryAutoConfiguration {
 
             @Configuration(proxyBeanMethods = false)
             @ConditionalOnWebApplication(type = ConditionalOnWebApplication.Type.REACTIVE)
+            @ConditionalOnClass(name = "org.springframework.web.reactive.DispatcherHandler")
             static class WebFlux {
 
                 @Bean
