@@ -1,13 +1,14 @@
 package io.gossip.internal;
 
+import java.util.BitSet;
 import java.util.Collections;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Masks the values of tags and metadata that look secret, wherever they are shown to people. Spring Cloud Config and
@@ -24,13 +25,29 @@ public final class Secrets {
     private static final Pattern NAME = Pattern.compile(
             "(?i)(password|passwd|passphrase|pwd|secret|key|token|authorization)([.\\]]|$)|credentials");
 
-    private static final Pattern AFTER_SCHEME = Pattern.compile("(?<=://)");
+    private static final String SCHEME_END = "://";
 
     /** Reaches to the last {@code @}, because people do not escape their passwords. A port and a path are none. */
-    private static final Pattern USER_AND_PASSWORD = Pattern.compile("(?s)^([^/:]*:)(?!\\d+[/?]).*@");
+    private static final Pattern USER_AND_PASSWORD = Pattern.compile("(?s)[^/:]*+:(?!\\d++(?:[/?]|;\\w++=))(.*)@");
 
-    /** As in the query of a URL, and in a connection string. */
-    private static final Pattern PARAMETER = Pattern.compile("([?&;] ?([\\w.-]+)=)[^&;]*");
+    /** The first group is the secret. Lengths are limited, so that a long value does not take quadratic time. */
+    private static final List<Pattern> OTHER_LOGINS = List.of(
+            // https://TOKEN@host
+            Pattern.compile("(?<!ssh)://([^/:?;\\s]+)(?::|:x-oauth-basic)?@"),
+            // Oracle's user/password@db, but not the digest of an image
+            Pattern.compile("(?<![^\\s=:])[A-Za-z][\\w$#]*+/(\"[^\"]*+\"|\\S{1,128})@(?!sha256:)"),
+            // user:password@tcp(db) of Go's driver for MySQL
+            Pattern.compile("^[\\w.-]++:(.*)@(?:tcp|unix)\\("));
+
+    /** As in the query of a URL, and in a connection string. The groups are the separator, if any, and the name. */
+    private static final Pattern PARAMETER = Pattern.compile("(?:([?&;])\\s*+|(?<![\\w.-]))([\\w.-]++) *+= *+");
+
+    /** A separator does not end a value in quotes or braces. */
+    private static final Pattern QUOTED =
+            Pattern.compile("(?s)'(?:[^'\\\\]|\\\\.|'')*+'?|\"(?:[^\"]|\"\")*+\"?|\\{(?:[^}]|}})*+}?");
+
+    /** Ends a value if it is not known which character separates the parameters. */
+    private static final Pattern NEXT_PARAMETER = Pattern.compile(";[\\w .-]{1,40}=|[&\\s][\\w.-]{1,40} ?=");
 
     /** The cluster page masks thousands of tags for each request, and they have few different names. */
     private static final Map<String, Boolean> KNOWN_NAMES = new ConcurrentHashMap<>();
@@ -62,14 +79,20 @@ public final class Secrets {
         if (looksSecret(name)) {
             return MASK;
         }
-        if (value.indexOf('=') < 0 && !value.contains("://")) {
-            return value; // it has neither a parameter nor a URL
+        if (value.indexOf('=') < 0 && value.indexOf('@') < 0) {
+            return value; // it has neither a parameter nor a login
         }
-        String[] parts = AFTER_SCHEME.split(value, -1);
-        for (int i = 1; i < parts.length; i++) {
-            parts[i] = USER_AND_PASSWORD.matcher(parts[i]).replaceFirst("$1" + MASK + "@");
+        // Each search reads the whole value, since a password may contain what looks like another kind of secret.
+        BitSet secret = new BitSet();
+        findLogins(value, secret);
+        findParameters(value, secret);
+        StringBuilder shown = new StringBuilder();
+        int end = 0;
+        for (int start = secret.nextSetBit(0); start >= 0; start = secret.nextSetBit(end)) {
+            shown.append(value, end, start).append(MASK);
+            end = secret.nextClearBit(start);
         }
-        return Stream.of(parts).map(Secrets::maskParameters).collect(Collectors.joining());
+        return shown.append(value, end, value.length()).toString();
     }
 
     private static boolean looksSecret(String name) {
@@ -83,10 +106,45 @@ public final class Secrets {
         return secret;
     }
 
-    private static String maskParameters(String text) {
-        return PARAMETER
-                .matcher(text)
-                .replaceAll(parameter -> Matcher.quoteReplacement(
-                        NAME.matcher(parameter.group(2)).find() ? parameter.group(1) + MASK : parameter.group()));
+    private static void findLogins(String value, BitSet secret) {
+        Matcher login = USER_AND_PASSWORD.matcher(value);
+        int end = indexOrEnd(value, SCHEME_END, 0);
+        while (end < value.length()) {
+            int start = end + SCHEME_END.length();
+            end = indexOrEnd(value, SCHEME_END, start);
+            if (login.region(start, end).lookingAt()) {
+                secret.set(login.start(1), login.end(1));
+            }
+        }
+        for (Pattern other : OTHER_LOGINS) {
+            other.matcher(value).results().forEach(found -> secret.set(found.start(1), found.end(1)));
+        }
+    }
+
+    private static void findParameters(String value, BitSet secret) {
+        Matcher parameter = PARAMETER.matcher(value);
+        int end = 0;
+        while (parameter.find(end)) {
+            end = parameter.end();
+            if (NAME.matcher(parameter.group(2)).find()) {
+                end = endOfParameter(value, end, parameter.group(1));
+                secret.set(parameter.end(), end);
+            }
+        }
+    }
+
+    private static int endOfParameter(String value, int start, @Nullable String separator) {
+        Matcher quoted = QUOTED.matcher(value).region(start, value.length());
+        int from = quoted.lookingAt() ? quoted.end() : start;
+        if (separator != null) {
+            return indexOrEnd(value, separator.equals(";") ? ";" : "&", from);
+        }
+        Matcher next = NEXT_PARAMETER.matcher(value);
+        return next.find(from) ? next.start() : value.length();
+    }
+
+    private static int indexOrEnd(String value, String part, int from) {
+        int index = value.indexOf(part, from);
+        return index < 0 ? value.length() : index;
     }
 }

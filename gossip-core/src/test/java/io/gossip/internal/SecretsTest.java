@@ -53,6 +53,18 @@ class SecretsTest {
             jdbc:mysql://db/x?user=a&password=p$1&b=c | jdbc:mysql://db/x?user=a&password=******&b=c
             jdbc:sqlserver://db;Password=p;b=$1       | jdbc:sqlserver://db;Password=******;b=$1
             Server=db; Password=p;User=a              | Server=db; Password=******;User=a
+            Password=x;Server=db                      | Password=******;Server=db
+            Password=a b&c;User Id=a                  | Password=******;User Id=a
+            Server=db;Pwd={a;b=}}c};Uid=a             | Server=db;Pwd=******;Uid=a
+            host=db password=x                        | host=db password=******
+            host=db password = 'a b=c' user=a         | host=db password = ****** user=a
+            jdbc:sqlserver://db:1433;password=p@ss    | jdbc:sqlserver://db:1433;password=******
+            https://TOKEN@host/a                      | https://******@host/a
+            scott/tiger@db                            | scott/******@db
+            jdbc:oracle:thin:scott/tiger@//db:1521/a  | jdbc:oracle:thin:scott/******@//db:1521/a
+            jdbc:oracle:thin:@//db:1521/a             | jdbc:oracle:thin:@//db:1521/a
+            library/nginx@sha256:0a1b                 | library/nginx@sha256:0a1b
+            https://example.org/@ann                  | https://example.org/@ann
             http://wiki:80/u?mail=a@b.c               | http://wiki:80/u?mail=a@b.c
             https://db:8443/a?b=c                     | https://db:8443/a?b=c
             ssh://git@example.org/shop                | ssh://git@example.org/shop
@@ -64,9 +76,10 @@ class SecretsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"://", ":", "@", "?a", ";key", "a"})
+    @ValueSource(strings = {"://", ":", "@", "?a", ";key", "a", " ", ":a/", "''", ";key={"})
     void theLargestMetadataDoesNotOverflowTheStack(String part) {
-        assertThat(Secrets.mask("link", "a://" + part.repeat(16_000))).startsWith("a://");
+        assertThat(Secrets.mask("link", "a://" + part.repeat(16_000) + "@")).startsWith("a://");
+        assertThat(Secrets.mask("link", "key='" + part.repeat(16_000))).isEqualTo("key=******");
     }
 
     @Test
