@@ -15,6 +15,7 @@ final class GossipRuntimeHints implements RuntimeHintsRegistrar {
 
     /** Classes of optional libraries that the starter looks up by name. A test compares them with the code. */
     private static final List<String> LOOKED_UP = List.of(
+            "com.alibaba.cloud.nacos.discovery.NacosDiscoveryClient",
             "com.netflix.discovery.EurekaClient",
             "org.springframework.boot.grpc.client.autoconfigure.ClientPropertiesChannelBuilderCustomizer",
             "org.springframework.boot.health.registry.HealthContributorRegistry",

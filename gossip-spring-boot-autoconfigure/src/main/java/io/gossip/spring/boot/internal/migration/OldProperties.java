@@ -1,5 +1,7 @@
 package io.gossip.spring.boot.internal.migration;
 
+import static io.gossip.spring.boot.internal.migration.PropertyEquivalent.NACOS;
+
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -7,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.boot.context.properties.bind.BindException;
 import org.springframework.boot.context.properties.bind.Bindable;
@@ -16,9 +19,10 @@ import org.springframework.boot.context.properties.source.ConfigurationPropertyS
 import org.springframework.boot.context.properties.source.ConfigurationPropertySources;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyState;
 import org.springframework.core.env.Environment;
+import org.springframework.util.ClassUtils;
 
 /**
- * Warns of properties for Eureka or Consul whose {@linkplain PropertyEquivalent equivalent} is not set.
+ * Warns of properties for another registry whose {@linkplain PropertyEquivalent equivalent} is not set.
  *
  * <p>The starter does not apply them. They may be meant for the old registry alone, as {@code
  * eureka.client.enabled=false} often is, and removing them at the end of a migration would then change the
@@ -28,23 +32,37 @@ public final class OldProperties {
 
     private static final String ANY_KEY = "*";
     private static final String REGISTRATION = "gossip.registration.";
+    private static final String NACOS_CLIENT = "com.alibaba.cloud.nacos.discovery.NacosDiscoveryClient";
 
     private final Binder binder;
+    private final boolean hasNacosClient;
 
     private OldProperties(Environment environment) {
         this.binder = Binder.get(environment);
+        this.hasNacosClient = ClassUtils.isPresent(NACOS_CLIENT, null);
     }
 
-    /** Logs one warning for all such properties. */
+    /** Logs one warning for all such properties, and one for Nacos's load balancer. */
     public static void check(Environment environment) {
+        Logger log = LoggerFactory.getLogger(OldProperties.class);
         List<String> found = find(environment);
         if (!found.isEmpty()) {
-            LoggerFactory.getLogger(OldProperties.class)
-                    .warn(
-                            "Gossip ignores these properties for Eureka or Consul, and their equivalents are not set:"
-                                    + " {}. Set each equivalent, even if to its default, or remove the old property",
-                            String.join(", ", found));
+            log.warn(
+                    "Gossip ignores these properties for another registry, and their equivalents are not set. Set each"
+                            + " equivalent, even if to its default, or remove the old property once nothing reads it: {}",
+                    String.join(", ", found));
         }
+        if (new OldProperties(environment).usesNacosBalancer()) {
+            log.warn(
+                    "Nacos's load balancer fails if a service has an instance that only Gossip lists. Remove"
+                            + " spring.cloud.loadbalancer.nacos.enabled=true from every caller before any service leaves Nacos");
+        }
+    }
+
+    private boolean usesNacosBalancer() {
+        return hasNacosClient
+                && isSet("spring.cloud.loadbalancer.nacos.enabled=true")
+                && !isSet(NACOS + "enabled=false");
     }
 
     /** Whether the application has any property for Eureka. */
@@ -52,10 +70,12 @@ public final class OldProperties {
         return hasAny(environment, "eureka.client") || hasAny(environment, "eureka.instance");
     }
 
-    /** Each old property, followed by its equivalent in parentheses. */
+    /** Each old property, followed by its equivalent in parentheses and the caution. */
     static List<String> find(Environment environment) {
-        // Most applications have neither, and should not wait for dozens of look-ups.
-        return hasAny(environment, "eureka") || hasAny(environment, "spring.cloud.consul")
+        // Most applications have none, and should not wait for dozens of look-ups.
+        return hasAny(environment, "eureka")
+                        || hasAny(environment, "spring.cloud.consul")
+                        || hasAny(environment, "spring.cloud.nacos.discovery")
                 ? new OldProperties(environment).find()
                 : List.of();
     }
@@ -73,17 +93,26 @@ public final class OldProperties {
         List<String> found = new ArrayList<>();
         Set<String> seen = new HashSet<>();
         for (PropertyEquivalent row : PropertyEquivalent.ALL) {
-            for (String old :
-                    Stream.concat(row.eureka().stream(), row.consul().stream()).toList()) {
+            for (String old : row.old()) {
                 for (String key : setKeys(old)) {
-                    String property = old.replace(ANY_KEY, key);
-                    if (seen.add(property) && !isTranslated(row, key)) {
-                        found.add(property + " (" + row.gossip().replace(ANY_KEY, key) + ")");
+                    String property = old.replaceFirst("!=.*", "").replace(ANY_KEY, key);
+                    if (seen.add(property) && !isTranslated(row, key) && !onlyServesNacosConfig(property)) {
+                        String caution = row.caution().isEmpty()
+                                ? ""
+                                : " [" + row.caution().replace("`", "") + "]";
+                        found.add(property + " (" + row.gossip().replace(ANY_KEY, key) + ")" + caution);
                     }
                 }
             }
         }
         return found;
+    }
+
+    /** Nacos often stays as the configuration server, whose properties may refer to those of its discovery. */
+    private boolean onlyServesNacosConfig(String property) {
+        return property.startsWith(NACOS)
+                && (isSet(NACOS + "enabled=false")
+                        || (!hasNacosClient && isSet(property.replace(NACOS, "spring.cloud.nacos.config."))));
     }
 
     private boolean isTranslated(PropertyEquivalent row, String key) {
@@ -112,6 +141,13 @@ public final class OldProperties {
             return bind(property, Bindable.listOf(String.class)).stream()
                     .flatMap(List::stream)
                     .anyMatch(value -> !value.isBlank());
+        }
+        if (parts[0].endsWith("!")) {
+            String name = parts[0].substring(0, parts[0].length() - 1);
+            return isSet(name) && !isSet(name + "=" + parts[1]);
+        }
+        if (parts[1].matches("-?\\d+")) {
+            return bind(parts[0], Bindable.of(Double.class)).equals(Optional.of(Double.valueOf(parts[1])));
         }
         Optional<?> value = parts[1].matches("true|false")
                 ? bind(parts[0], Bindable.of(Boolean.class))

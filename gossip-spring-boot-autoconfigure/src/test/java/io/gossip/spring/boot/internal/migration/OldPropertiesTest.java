@@ -47,8 +47,8 @@ class OldPropertiesTest {
     @ParameterizedTest
     @MethodSource("rowsWithAnEquivalent")
     void everyPropertyIsListedUntilItsEquivalentIsSet(PropertyEquivalent row) {
-        for (String old :
-                Stream.concat(row.eureka().stream(), row.consul().stream()).toList()) {
+        for (String property : row.old()) {
+            String old = property.replaceFirst("!=.*", "");
             assertThat(find(example(old))).singleElement().asString().startsWith(old.replace("*", "some"));
             assertThat(find(example(old), example(row.gossip()))).as(old).isEmpty();
         }
@@ -76,10 +76,52 @@ class OldPropertiesTest {
                 "eureka.instance.metadata-map[a*=b]=c gossip.registration.metadata[a*=b]=c",
                 "eureka.client.service-url.defaultZone=http://eureka gossip.seeds[0]=a",
                 "eureka.instance.instance-id=",
+                "eureka.client.enabled=false gossip.enabled=true",
+                "eureka.server.enable-self-preservation=false",
+                "spring.cloud.nacos.discovery.namespace=public spring.cloud.nacos.discovery.group=DEFAULT_GROUP",
+                "spring.cloud.nacos.discovery.weight=1.0",
                 "eureka.client.enabled=perhaps eureka.instance.metadata-map=text eureka.instance.appname=${eureka.instance.appname}"
             })
     void aPropertyThatChangesNothingIsNotListed(String properties) {
         assertThat(find(properties.split(" ", -1))).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "server-addr=a password=b config.namespace=test",
+                "discovery.server-addr=a config.server-addr=${spring.cloud.nacos.discovery.server-addr}",
+                "discovery.enabled=false discovery.register-enabled=false discovery.namespace=test"
+            })
+    void nacosAsAConfigurationServerIsNotListed(String properties) {
+        assertThat(find(Stream.of(properties.split(" ", -1))
+                        .map("spring.cloud.nacos."::concat)
+                        .toArray(String[]::new)))
+                .isEmpty();
+    }
+
+    @Test
+    void nacosWeightZeroIsAStatusInAnySpelling() {
+        assertThat(find("spring.cloud.nacos.discovery.weight=0.0"))
+                .singleElement()
+                .asString()
+                .contains("initial-status");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "eureka.client.enabled=false",
+                "eureka.client.register-with-eureka=false",
+                "spring.cloud.consul.discovery.enabled=false"
+            })
+    void aTeamThatLeavesTheOldRegistryIsToldHowToKeepItsCalls(String property) {
+        assertThat(find(property))
+                .singleElement()
+                .asString()
+                .contains("gossip.registration.enabled", "Choose true if this instance should get calls")
+                .doesNotContain("gossip.enabled");
+        assertThat(find(property, "gossip.registration.enabled=true")).isEmpty();
     }
 
     @Test

@@ -16,7 +16,8 @@ class RegistriesReferenceTest {
 
     private static final Path PAGE = Path.of("../docs/reference/registries.md");
     private static final String WRITE = "gossip.reference.write";
-    private static final String HEAD = "| | Eureka | Consul | Gossip | remarks |\n| --- | --- | --- | --- | --- |\n";
+    private static final String HEAD =
+            "| | Eureka | Consul | Nacos | Gossip | remarks |\n| --- | --- | --- | --- | --- | --- |\n";
 
     @Test
     void thePageHasTheTableFromWhichTheStarterWarns() throws IOException {
@@ -48,8 +49,9 @@ class RegistriesReferenceTest {
                         row.subject(),
                         code(row.eureka()),
                         code(row.consul()),
+                        code(row.nacos()),
                         code(List.of(row.gossip())),
-                        row.remark())
+                        (row.caution() + " " + row.remark()).strip())
                 .map(cell -> cell.isEmpty() ? " " : " " + cell + " ")
                 .collect(joining("|", "|", "|\n"));
     }
@@ -57,7 +59,8 @@ class RegistriesReferenceTest {
     private static String code(List<String> properties) {
         return properties.stream()
                 .filter(property -> !property.isEmpty())
-                .map(property -> "`" + property.replace(PropertyEquivalent.CONSUL, "") + "`")
+                .map(property -> "`"
+                        + property.replace(PropertyEquivalent.CONSUL, "").replace(PropertyEquivalent.NACOS, "") + "`")
                 .collect(joining(", "));
     }
 }
