@@ -1,5 +1,6 @@
 package io.gossip.internal;
 
+import java.math.BigDecimal;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -18,11 +19,17 @@ public final class ReportTags {
     /** Is {@code true} for an instance that takes only calls whose hint asks for it. */
     public static final String HINTED_ONLY = "gossip-hinted-only";
 
+    /** Is {@code true} for an instance that uses another registry too. */
+    public static final String MIGRATING = "gossip-migrating";
+
     /** The share of the instance in relation to the others, named as in Spring Cloud LoadBalancer. */
     public static final String WEIGHT = "weight";
 
     /** Matches the tags that come and go without a call of the application, with the suffix of a further service if there is one. */
     public static final Pattern NAMES = Pattern.compile("(" + UNHEALTHY + "|" + FAILING + "|" + WARMTH + ")(\\..+)?");
+
+    /** The time to parse a number grows with the square of its length. */
+    private static final int MAX_NUMBER_LENGTH = 64;
 
     private ReportTags() {}
 
@@ -56,11 +63,24 @@ public final class ReportTags {
         return number(value, 0, Integer.MAX_VALUE, 1);
     }
 
+    /**
+     * Whether {@link #weight} can read a value.
+     *
+     * @param value the value of the tag
+     * @return true for a whole number of 0 or more, such as {@code 3} or {@code 3.0}
+     */
+    public static boolean isWeight(String value) {
+        return number(value, 0, Integer.MAX_VALUE, -1) >= 0;
+    }
+
     private static int number(@Nullable String value, int min, int max, int otherwise) {
+        if (value == null || value.length() > MAX_NUMBER_LENGTH) {
+            return otherwise;
+        }
         try {
-            int number = value == null ? otherwise : Integer.parseInt(value.strip());
+            int number = new BigDecimal(value.strip()).intValueExact();
             return number >= min && number <= max ? number : otherwise;
-        } catch (NumberFormatException e) {
+        } catch (NumberFormatException | ArithmeticException e) {
             return otherwise;
         }
     }

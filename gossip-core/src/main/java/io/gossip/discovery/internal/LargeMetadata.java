@@ -45,6 +45,7 @@ public record LargeMetadata(Map<String, String> tags, Attachment attachment) {
             "hint",
             "grpc_port",
             "gossip-hinted-only",
+            ReportTags.MIGRATING,
             ReportTags.UNHEALTHY,
             ReportTags.FAILING,
             ReportTags.WARMTH);
