@@ -5,6 +5,7 @@ import io.gossip.discovery.ServiceCatalog;
 import io.gossip.serf.Serf;
 import io.gossip.spring.boot.GossipAutoConfiguration;
 import io.gossip.spring.boot.internal.migration.MigrationProperties;
+import io.gossip.spring.boot.internal.migration.OriginalInstances;
 import io.gossip.spring.boot.internal.source.InstanceSources;
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
@@ -38,6 +39,11 @@ public final class GossipDiscoveryEventsAutoConfiguration {
     @ConditionalOnMissingBean
     CatalogView gossipCatalogView(InstanceSources sources) {
         return new CatalogView(sources);
+    }
+
+    @Bean
+    OriginalInstances gossipOriginalInstances() {
+        return GossipServiceInstance::originalOf;
     }
 
     @Bean

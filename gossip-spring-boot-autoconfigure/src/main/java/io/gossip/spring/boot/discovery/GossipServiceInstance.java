@@ -6,7 +6,9 @@ import java.net.URI;
 import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
+import org.springframework.cloud.client.DefaultServiceInstance;
 import org.springframework.cloud.client.ServiceInstance;
 import org.springframework.cloud.client.loadbalancer.LoadBalancerUriTools;
 
@@ -15,6 +17,7 @@ public final class GossipServiceInstance implements ServiceInstance {
 
     private final io.gossip.discovery.ServiceInstance instance;
     private final String host;
+    private final @Nullable ServiceInstance original;
 
     /**
      * Wraps an instance.
@@ -22,7 +25,12 @@ public final class GossipServiceInstance implements ServiceInstance {
      * @param instance an instance of the catalog
      */
     public GossipServiceInstance(io.gossip.discovery.ServiceInstance instance) {
+        this(instance, null);
+    }
+
+    private GossipServiceInstance(io.gossip.discovery.ServiceInstance instance, @Nullable ServiceInstance original) {
         this.instance = instance;
+        this.original = original;
         this.host = instance.host().indexOf(':') < 0 ? instance.host() : "[" + instance.host() + "]";
     }
 
@@ -92,6 +100,14 @@ public final class GossipServiceInstance implements ServiceInstance {
         return instance.suspected();
     }
 
+    /** Adds the metadata and the object of another registry. */
+    GossipServiceInstance alsoListedAs(ServiceInstance other) {
+        GossipServiceInstance merged = withDefaultMetadata(Objects.requireNonNullElse(other.getMetadata(), Map.of()));
+        return original == null && other.getClass() != DefaultServiceInstance.class
+                ? new GossipServiceInstance(merged.instance, other)
+                : merged;
+    }
+
     /** Adds metadata of another registry. The instance's own metadata takes precedence. */
     GossipServiceInstance withDefaultMetadata(Map<String, String> defaults) {
         if (instance.metadata().keySet().containsAll(defaults.keySet())) {
@@ -99,11 +115,16 @@ public final class GossipServiceInstance implements ServiceInstance {
         }
         Map<String, String> all = new HashMap<>(defaults);
         all.putAll(instance.metadata());
-        return new GossipServiceInstance(with(instance.service(), all));
+        return new GossipServiceInstance(with(instance.service(), all), original);
+    }
+
+    static ServiceInstance originalOf(ServiceInstance any) {
+        return any instanceof GossipServiceInstance ours && ours.original != null ? ours.original : any;
     }
 
     GossipServiceInstance withUpperCaseServiceId() {
-        return new GossipServiceInstance(with(instance.service().toUpperCase(Locale.ROOT), instance.metadata()));
+        return new GossipServiceInstance(
+                with(instance.service().toUpperCase(Locale.ROOT), instance.metadata()), original);
     }
 
     private io.gossip.discovery.ServiceInstance with(String service, Map<String, String> metadata) {

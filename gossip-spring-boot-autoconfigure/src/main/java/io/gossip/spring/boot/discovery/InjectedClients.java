@@ -2,7 +2,9 @@ package io.gossip.spring.boot.discovery;
 
 import io.gossip.serf.Serf;
 import io.gossip.spring.boot.internal.SpringTests;
+import io.gossip.spring.boot.internal.migration.OriginalInstances;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.springframework.cloud.client.discovery.DiscoveryClient;
@@ -18,6 +20,9 @@ final class InjectedClients {
     private InjectedClients() {}
 
     static Registries registries(ApplicationContext context) {
+        if (context.containsLocalBean(OriginalInstances.VIEWS)) {
+            return registries(Objects.requireNonNull(context.getParent()));
+        }
         CatalogView members = context.getBean(CatalogView.class);
         Serf serf = context.getBean(Serf.class);
         Predicate<String> failsOver = Registries.failoversOf(context);

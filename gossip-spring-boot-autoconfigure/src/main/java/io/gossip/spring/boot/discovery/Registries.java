@@ -242,9 +242,9 @@ public final class Registries {
                         .findAny()
                         .orElse(null);
                 if (place != null) {
-                    all.set(
-                            place,
-                            withMetadata(all.get(place), listed.instance().getMetadata()));
+                    if (all.get(place) instanceof GossipServiceInstance ours) {
+                        all.set(place, ours.alsoListedAs(listed.instance()));
+                    }
                 } else if (listed.endpoints().stream().anyMatch(withdrawn::contains)) {
                     gone.add(listed.instance());
                 } else {
@@ -254,12 +254,6 @@ public final class Registries {
             }
         }
         return List.copyOf(all.isEmpty() ? gone : all);
-    }
-
-    private static ServiceInstance withMetadata(ServiceInstance instance, @Nullable Map<String, String> more) {
-        return more != null && instance instanceof GossipServiceInstance ours
-                ? ours.withDefaultMetadata(more)
-                : instance;
     }
 
     /**

@@ -5,11 +5,14 @@ import io.gossip.serf.Serf;
 import io.gossip.spring.boot.ConditionalOnSetting;
 import io.gossip.spring.boot.GossipProperties;
 import io.gossip.spring.boot.discovery.Registries;
+import io.gossip.spring.boot.internal.migration.OriginalInstances;
 import io.gossip.spring.boot.loadbalancer.internal.BalancedService;
 import io.gossip.spring.boot.loadbalancer.internal.BalancedServices;
 import io.gossip.spring.boot.loadbalancer.internal.Connectivity;
 import io.gossip.spring.boot.loadbalancer.internal.Failover;
 import io.gossip.spring.boot.loadbalancer.internal.Fallback;
+import io.gossip.spring.boot.loadbalancer.internal.migration.OriginalInstanceListSupplier;
+import io.gossip.spring.boot.loadbalancer.internal.migration.OriginalInstancesConfiguration;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.BeanFactoryUtils;
@@ -81,10 +84,12 @@ public class GossipLoadBalancerClientConfiguration {
     }
 
     static ServiceInstanceListSupplier supplier(ConfigurableApplicationContext context, BalancedService service) {
-        return chain(
-                new GossipServiceInstanceListSupplier(service.name().called(), Registries.of(context)),
-                service,
-                context);
+        ServiceInstanceListSupplier all =
+                new GossipServiceInstanceListSupplier(service.name().called(), Registries.of(context));
+        return context.containsLocalBean(OriginalInstances.VIEWS)
+                ? new OriginalInstanceListSupplier(
+                        all, source -> chain(source, service, context), context.getBean(OriginalInstances.class))
+                : chain(all, service, context);
     }
 
     private static ServiceInstanceListSupplier chain(
@@ -120,7 +125,7 @@ public class GossipLoadBalancerClientConfiguration {
          * outer configuration would be processed together with it, and so too early.
          */
         @Configuration(proxyBeanMethods = false)
-        @Import(SupplierRegistrar.class)
+        @Import({SupplierRegistrar.class, OriginalInstancesConfiguration.class})
         public static class Last {}
     }
 

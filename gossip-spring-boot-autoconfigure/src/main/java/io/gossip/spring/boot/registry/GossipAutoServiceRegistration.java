@@ -1,5 +1,6 @@
 package io.gossip.spring.boot.registry;
 
+import io.gossip.internal.ReportTags;
 import io.gossip.spring.boot.GossipNodeLifecycle;
 import io.gossip.spring.boot.GossipProperties;
 import java.util.HashMap;
@@ -7,12 +8,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.beans.factory.BeanFactoryUtils;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.cloud.client.discovery.event.InstancePreRegisteredEvent;
 import org.springframework.cloud.client.discovery.event.InstanceRegisteredEvent;
 import org.springframework.cloud.client.serviceregistry.AutoServiceRegistration;
+import org.springframework.cloud.client.serviceregistry.ServiceRegistry;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.SmartLifecycle;
 import org.springframework.core.env.ConfigurableEnvironment;
@@ -215,8 +219,12 @@ public final class GossipAutoServiceRegistration implements AutoServiceRegistrat
         if (registerManagement) {
             metadata.putAll(web.managementMetadata(secure, own.nodeAddress()));
         }
+        if (hasAnotherRegistry(application)) {
+            metadata.put(ReportTags.MIGRATING, "true");
+        }
         metadata.putAll(withPort.metadata());
         own.configure(metadata);
+        warnOfUnusableWeight(own);
         if (!own.isReachable()) {
             log.warn(
                     "Not offering {}: its server listens only on {}, which other machines cannot reach."
@@ -227,6 +235,27 @@ public final class GossipAutoServiceRegistration implements AutoServiceRegistrat
         ServiceNames.warnIfNoHostName(service);
         ServiceNames.warnIfNoHostName(service, own.getHost());
         return true;
+    }
+
+    private static boolean hasAnotherRegistry(ApplicationContext application) {
+        return Stream.of(BeanFactoryUtils.beanNamesForTypeIncludingAncestors(
+                        application, ServiceRegistry.class, true, false))
+                .anyMatch(name -> !application.isTypeMatch(name, GossipServiceRegistry.class));
+    }
+
+    /** The start goes on, because the application's own load balancers may be able to read the value. */
+    private static void warnOfUnusableWeight(GossipRegistration own) {
+        String weight = own.getMetadata()
+                .getOrDefault(ReportTags.WEIGHT, own.node().serf().self().tags().getOrDefault(ReportTags.WEIGHT, ""));
+        if (!weight.isBlank() && !ReportTags.isWeight(weight)) {
+            log.warn(
+                    "The weight '{}' of {} counts as 1, because gossip.registration.metadata.weight must be a whole"
+                            + " number from 0 to {}. Scale the weights of all its instances together, including those"
+                            + " with the default of 1: for example, 0.5 and 1 become 1 and 2",
+                    weight,
+                    own.getServiceId(),
+                    Integer.MAX_VALUE);
+        }
     }
 
     private static String name(ApplicationContext application) {

@@ -143,6 +143,11 @@ public final class GossipServiceRegistryAutoConfiguration {
                     context);
         }
 
+        @Bean
+        NotReadyWarning gossipNotReadyWarning(GossipProperties properties, ApplicationContext context) {
+            return new NotReadyWarning(context, isOn(properties, context.getEnvironment()));
+        }
+
         /** Each context has its own record, because each may be another service. */
         @Configuration(proxyBeanMethods = false)
         @ConditionalOnSetting("gossip.registration.report-errors")

@@ -1,4 +1,4 @@
-/** Keeps an application that comes from Eureka or Consul working as before, or says what to set. Not API. */
+/** Keeps an application that comes from another registry working as before, or says what to set. Not API. */
 @NullMarked
 package io.gossip.spring.boot.internal.migration;
 

@@ -4,6 +4,7 @@ import io.gossip.spring.boot.internal.SpringCloudWorkarounds;
 import io.gossip.spring.boot.loadbalancer.GossipServiceInstanceListSupplier;
 import io.gossip.spring.boot.loadbalancer.PreferredInstanceListSupplier;
 import io.gossip.spring.boot.loadbalancer.internal.Ranking;
+import io.gossip.spring.boot.loadbalancer.internal.migration.OriginalInstanceListSupplier;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -58,8 +59,15 @@ final class SupplierChain {
      * @param weighted whether it repeats each instance according to its weight
      * @param constantLists whether each list is known to stay as it is, so that it needs no copy. Weighted lists would
      *     be too long to copy.
+     * @param originals whether it offers the objects of another registry unless it is told not to
      */
-    record Traits(boolean sticky, boolean ranked, boolean weighted, boolean constantLists, boolean allSpringClouds) {}
+    record Traits(
+            boolean sticky,
+            boolean ranked,
+            boolean weighted,
+            boolean constantLists,
+            boolean allSpringClouds,
+            boolean originals) {}
 
     private final SingletonSupplier<ServiceInstanceListSupplier> top;
     private final SingletonSupplier<ServiceInstanceListSupplier> rankable;
@@ -73,7 +81,8 @@ final class SupplierChain {
                 has(PreferredInstanceListSupplier.class),
                 has(WeightedServiceInstanceListSupplier.class),
                 has(WeightedServiceInstanceListSupplier.class) || isOurs(kinds().get(0)),
-                links().stream().allMatch(SupplierChain::isSpringClouds)));
+                links().stream().allMatch(SupplierChain::isSpringClouds),
+                has(OriginalInstanceListSupplier.class)));
     }
 
     Traits traits() {
@@ -83,7 +92,9 @@ final class SupplierChain {
     /** Call this on the thread of the caller. Spring Cloud's suppliers read no thread-local values, so they may also be asked later. */
     Lookup lookUp(Request request) {
         if (!traits().allSpringClouds) {
-            return new Lookup(request, rankable.obtain().get(request));
+            Flux<List<ServiceInstance>> lists = rankable.obtain().get(request);
+            return new Lookup(
+                    request, traits().originals ? lists.contextWrite(OriginalInstanceListSupplier.BYPASS) : lists);
         }
         Flux<List<ServiceInstance>> usual = top.obtain().get(request);
         return new Lookup(
@@ -108,7 +119,9 @@ final class SupplierChain {
     /** The classes that decide which instances a first attempt may go to, from the top of the chain. */
     List<Class<?>> kinds() {
         return links().stream()
-                .filter(link -> !(link instanceof RetryAwareServiceInstanceListSupplier || link instanceof Link))
+                .filter(link -> !(link instanceof RetryAwareServiceInstanceListSupplier
+                        || link instanceof OriginalInstanceListSupplier
+                        || link instanceof Link))
                 .<Class<?>>map(Object::getClass)
                 .toList();
     }
