@@ -33,6 +33,7 @@
         <module>kubernetes</module>
         <module>laptop</module>
         <module>libraries</module>
+        <module>nacos</module>
         <module>spring-boot-3</module>
         <module>spring-boot-4.0</module>
         <module>swap</module>
