@@ -1,5 +1,6 @@
 package io.gossip.spring.boot.actuate;
 
+import io.gossip.internal.ReportTags;
 import io.gossip.keyring.KeyText;
 import io.gossip.memberlist.JoinResult;
 import io.gossip.runtime.ConfigurationException;
@@ -192,7 +193,7 @@ final class GossipOperations {
         try {
             // The actuator would convert the values too, but its answer does not say what is wrong.
             Operation chosen = operation(operation);
-            Integer newWeight = convert("weight", weight, Integer.class, "a whole number");
+            Integer newWeight = weight(weight);
             checkIsPossibleHere(chosen, node);
             return answer(
                     switch (chosen) {
@@ -211,6 +212,13 @@ final class GossipOperations {
             Throwable cause = failed.getCause();
             return refused(cause == null ? failed : cause);
         }
+    }
+
+    private static @Nullable Integer weight(@Nullable String text) {
+        if (text != null && ReportTags.isWeight(text)) {
+            return ReportTags.weight(text); // as in the metadata, so also 3.0
+        }
+        return convert("weight", text, Integer.class, "a whole number");
     }
 
     private static boolean isTrue(String name, @Nullable String value) {

@@ -204,7 +204,7 @@ class GossipOperationsTest {
                             .containsEntry("error", "'weight' is missing");
 
                     assertThat(operations
-                                    .post("weight", null, null, null, null, "3", null, null)
+                                    .post("weight", null, null, null, null, "3.0", null, null)
                                     .getStatus())
                             .isEqualTo(200);
                     await().untilAsserted(() -> assertThat(b.catalog().instances("billing"))
