@@ -30,7 +30,7 @@ class RandomServicesTest {
     private static final int RECORDED = 1_000;
 
     /** So many of those are slower than with round robin with the release. */
-    private static final int SLOWER_IN_RELEASE = 15;
+    private static final int SLOWER_IN_RELEASE = 13;
 
     /** On seeds that were not used for tuning, the release does worse than round robin in about one service in 100. */
     private static final int WORSE_ONE_IN = 50;
