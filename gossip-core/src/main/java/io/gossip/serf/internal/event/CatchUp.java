@@ -62,33 +62,29 @@ final class CatchUp {
         private final Deque<Delivery> all = new ArrayDeque<>();
         private int messages;
 
-        /** How many of these it should confirm next; 0 while no stream is under way. */
-        private int streamed;
+        /**
+         * How many of these each unconfirmed stream has carried, by its number. On a slow link, the receipt for a stream
+         * arrives after the stream has been repeated.
+         */
+        private final Map<Long, Integer> streams = new HashMap<>();
 
-        private int streams;
-        private long streamNumber;
         private long streamNanos;
 
         private boolean hasConfirmed;
 
         /** Whether it seems to be slow rather than stuck. The author waits for a slow member, and leaves a stuck one behind. */
         private boolean follows() {
-            return streams <= (hasConfirmed ? STREAMS_FOR_SLOW : 1);
+            return streams.size() <= (hasConfirmed ? STREAMS_FOR_SLOW : 1);
         }
 
-        /** Removes the first ones. */
+        /** Removes the first ones, and forgets the streams that began with them. */
         private void remove(int count) {
+            streams.clear();
             for (int left = count; left > 0; left--) {
                 Delivery first = all.removeFirst();
                 messages -= first.messages.size();
                 first.streamEnded();
             }
-        }
-
-        private void removeStreamed() {
-            remove(streamed);
-            streamed = 0;
-            streams = 0;
         }
     }
 
@@ -148,6 +144,10 @@ final class CatchUp {
         return behind.containsKey(member);
     }
 
+    List<String> membersBehind() {
+        return List.copyOf(behind.keySet());
+    }
+
     /** A member has missed events. They are sent by {@link #send}. */
     void add(String member, Delivery events) {
         Missed missed = behind.computeIfAbsent(member, late -> new Missed());
@@ -176,19 +176,20 @@ final class CatchUp {
      */
     boolean confirmed(BatchReceipt receipt) {
         Missed missed = behind.get(receipt.from());
-        if (missed == null || missed.streamed == 0 || missed.streamNumber != receipt.number()) {
+        Integer streamed = missed == null ? null : missed.streams.get(receipt.number());
+        if (missed == null || streamed == null) {
             return false;
         }
-        missed.all.stream().limit(missed.streamed).forEach(events -> events.confirmedBy(receipt));
+        missed.all.stream().limit(streamed).forEach(events -> events.confirmedBy(receipt));
         missed.hasConfirmed = true;
-        missed.removeStreamed();
+        missed.remove(streamed);
         return true;
     }
 
     /** Handles the late confirmation of a packet. A member that still waits for its stream no longer needs it. */
     void confirmedLate(BatchReceipt receipt) {
         Missed missed = behind.get(receipt.from());
-        Delivery first = missed == null || missed.streamed > 0 ? null : missed.all.peekFirst();
+        Delivery first = missed == null || !missed.streams.isEmpty() ? null : missed.all.peekFirst();
         if (missed != null && first != null && Objects.equals(first.number, receipt.number())) {
             first.confirmedBy(receipt);
             missed.remove(1);
@@ -205,7 +206,8 @@ final class CatchUp {
         due.removeIf(member -> isBusy(member.getValue(), now));
         int room = MAX_AT_ONCE - (behind.size() - due.size());
         due.stream()
-                .sorted(Comparator.comparingInt(member -> member.getValue().streams))
+                .sorted(Comparator.comparingInt(
+                        member -> member.getValue().streams.size()))
                 .limit(Math.max(0, room))
                 .map(Map.Entry::getKey)
                 .toList()
@@ -213,7 +215,7 @@ final class CatchUp {
     }
 
     private boolean isBusy(Missed missed, long now) {
-        return missed.streamed > 0 && now - missed.streamNanos < streamLimitNanos;
+        return !missed.streams.isEmpty() && now - missed.streamNanos < streamLimitNanos;
     }
 
     /** Sends a member what it has missed, unless it is still busy with an earlier stream. */
@@ -223,7 +225,7 @@ final class CatchUp {
         if (missed == null || isBusy(missed, now)) {
             return;
         }
-        if (missed.streams == MAX_STREAMS) {
+        if (missed.streams.size() == MAX_STREAMS) {
             giveUp(member, missed, now);
         }
         MemberRow row = members.get(member);
@@ -234,23 +236,23 @@ final class CatchUp {
             behind.remove(member);
             return;
         }
-        int max = Math.max(1, MAX_IN_STREAM >> Math.max(0, missed.streams - 1));
+        int max = Math.max(1, MAX_IN_STREAM >> Math.max(0, missed.streams.size() - 1));
         List<Bytes> messages = new ArrayList<>();
-        missed.streamed = 0;
+        int streamed = 0;
         for (Delivery events : missed.all) {
             if (messages.size() >= max) {
                 break;
             }
             messages.addAll(events.messages);
-            missed.streamed++;
+            streamed++;
         }
-        missed.streams++;
-        if (missed.streams == 2) {
+        long number = numbers.getAsLong();
+        missed.streams.put(number, streamed);
+        if (missed.streams.size() == 2) {
             relay(row, messages);
         }
-        missed.streamNumber = numbers.getAsLong();
         missed.streamNanos = now;
-        Bytes batch = new Batch(selfName, missed.streamNumber, messages).encode();
+        Bytes batch = new Batch(selfName, number, messages).encode();
         direct.sendReliable(row.node().address(), batch, failure -> {
             if (failure != null) {
                 log.debug("Cannot send {} what it has missed: {}", Printable.of(member), failure);
@@ -277,8 +279,7 @@ final class CatchUp {
             old++;
         }
         missed.hasConfirmed = false;
-        missed.streamed = old;
-        missed.removeStreamed();
+        missed.remove(old);
     }
 
     /** Lets others forward events to a member, because the network may be interrupted only between it and this node. */
