@@ -70,6 +70,25 @@ class PacketFramingTest {
         assertWraps(EIGHTY_BYTES, "", false, false, true, "0c9d2b884408" + "6162".repeat(40));
     }
 
+    @Test
+    void aPacketDoesNotDependOnThoseThatWereSealedBefore() {
+        PacketFraming used = framing(PLAIN);
+        SplittableRandom random = new SplittableRandom(1);
+        Message[] messages = {MINIMAL_PING, EIGHTY_BYTES, user("ab".repeat(39) + "ac"), user("ab".repeat(39))};
+        ByteBuffer reused = ByteBuffer.allocate(100);
+        for (int i = 0; i < 200; i++) {
+            reused.clear()
+                    .put(packet(messages[random.nextInt(messages.length)]).asBuffer())
+                    .flip();
+            boolean checksum = random.nextBoolean();
+
+            ByteBuffer sealed = used.seal(reused, checksum);
+
+            assertThat(sealed).isEqualTo(framing(PLAIN).seal(reused, checksum));
+            used.open(sealed, new Received());
+        }
+    }
+
     private static void assertWraps(
             Message message, String label, boolean compression, boolean encryption, boolean checksum, String expected) {
         FramingConfig config = config(label, compression, encryption ? keyring(KEY) : NO_KEY);
