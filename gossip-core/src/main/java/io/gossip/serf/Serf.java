@@ -599,6 +599,17 @@ public final class Serf implements AutoCloseable {
     }
 
     /**
+     * Tells whose confirmations this node's events wait for. Not for applications: it may change in any release.
+     *
+     * @return completes with the names of the members
+     */
+    @Internal
+    public CompletableFuture<List<String>> awaitedMembers() {
+        return submit(
+                EnumSet.allOf(SerfState.class), (engine, promise) -> promise.complete(engine.node.awaitedMembers()));
+    }
+
+    /**
      * Asks the applications of all or some members, including this one, and also Go's serf agents.
      *
      * <p>A query for some members is not private. It is gossiped through the whole cluster, and the other members pass

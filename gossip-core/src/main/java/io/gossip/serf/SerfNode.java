@@ -498,6 +498,10 @@ public final class SerfNode {
         outgoingEvents.send(name, payload, coalesce, sent);
     }
 
+    List<String> awaitedMembers() {
+        return eventSender.awaitedMembers();
+    }
+
     /**
      * Sends a query.
      *

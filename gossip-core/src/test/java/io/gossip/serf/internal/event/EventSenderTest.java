@@ -48,6 +48,32 @@ class EventSenderTest {
     }
 
     @Test
+    void aBurstFillsItsPackets() {
+        start(10);
+        long before = cluster.net.packetsSent();
+        List<CompletableFuture<Void>> sent = IntStream.range(0, BURST)
+                .mapToObj(i -> nodes.get(0).sendEvent("" + i, ascii("x".repeat(100))))
+                .toList();
+        cluster.await(Duration.ofSeconds(1), sent.get(BURST - 1)::isDone);
+
+        long batchesForEachMember = (cluster.net.packetsSent() - before) / 9 / 2; // each has a receipt
+        assertThat((double) BURST / batchesForEachMember)
+                .as("events in a packet that has room for nine")
+                .isGreaterThan(8.5);
+    }
+
+    @Test
+    void theAuthorKnowsWhoHasNotConfirmed() {
+        start(3);
+        cluster.transport("node-2").eventLoop().pause();
+        send(1);
+        assertThat(awaitedAfter(Duration.ofMillis(50))).containsExactly("node-2");
+        assertThat(awaitedAfter(Duration.ofSeconds(2))).containsExactly("node-2");
+        cluster.transport("node-2").eventLoop().resume();
+        assertThat(awaitedAfter(Duration.ofSeconds(1))).isEmpty();
+    }
+
+    @Test
     void aBurstReachesThreeHundredMembersAsQuickly() {
         Serf author = cluster.start("author", 1);
         List<Serf> members = new ArrayList<>();
@@ -350,6 +376,13 @@ class EventSenderTest {
         assertThat(recipients.needsGossip()).isTrue();
         rig.gone("go");
         assertThat(recipients.needsGossip()).isFalse();
+    }
+
+    private List<String> awaitedAfter(Duration time) {
+        cluster.time.advance(time);
+        CompletableFuture<List<String>> names = nodes.get(0).awaitedMembers();
+        cluster.time.runUntilIdle();
+        return names.join();
     }
 
     private void start(int size) {
