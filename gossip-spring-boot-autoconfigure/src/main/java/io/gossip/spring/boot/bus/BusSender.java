@@ -2,15 +2,18 @@ package io.gossip.spring.boot.bus;
 
 import io.gossip.memberlist.MemberlistConfig;
 import io.gossip.runtime.LogLimiter;
+import io.gossip.runtime.Printable;
 import io.gossip.serf.Serf;
 import io.gossip.wire.Bytes;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.core.NestedExceptionUtils;
@@ -22,6 +25,8 @@ final class BusSender {
 
     /** Every wait is limited, because a member that should confirm an event may be dead. */
     private static final int WAIT_SECONDS = 5;
+
+    private static final int MAX_NAMES = 10;
 
     /** At least what headers and encryption add to the label, the name and the payload of a user event. */
     private static final int HEADER_BYTES = 100;
@@ -45,7 +50,10 @@ final class BusSender {
         this.name = name;
     }
 
-    /** Sends an event and waits until all members have it. Throws an exception if one does not get it. */
+    /**
+     * Sends an event and waits until all members have it. Throws an exception if one does not get it. A member that is
+     * silent causes only a warning, because the node keeps sending it the event.
+     */
     void sendAndWait(byte[] event) {
         await(serf.sendEvent(name, Bytes.of(event)));
     }
@@ -74,16 +82,32 @@ final class BusSender {
         return HEADER_BYTES + names + event.length > Math.min(config.gossip().packetSize(), MAX_EVENT_BYTES);
     }
 
-    private static void await(CompletableFuture<Void> sent) {
+    private void await(CompletableFuture<Void> sent) {
         try {
             sent.get(WAIT_SECONDS, TimeUnit.SECONDS);
         } catch (ExecutionException refused) {
             throw new IllegalStateException(describe(refused), refused.getCause());
         } catch (TimeoutException queued) {
-            log.debug("An event waits until all members can receive it");
+            CompletableFuture<Void> unused =
+                    serf.awaitedMembers().exceptionally(closed -> List.of()).thenAccept(this::warnOfSilence);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
+    }
+
+    /** @param members empty if the event waits for something else, such as a join or gossip to Go's agents */
+    private synchronized void warnOfSilence(List<String> members) {
+        String names =
+                members.stream().sorted().limit(MAX_NAMES).map(Printable::of).collect(Collectors.joining(", "));
+        String others = members.size() > MAX_NAMES ? " and " + (members.size() - MAX_NAMES) + " more" : "";
+        limiter.log(
+                "unconfirmed",
+                names,
+                more -> log.warn(
+                        "An event of Spring Cloud Bus has not been confirmed by {} within {} s. It may still arrive later ({} more like this)",
+                        members.isEmpty() ? "all members" : names + others,
+                        WAIT_SECONDS,
+                        more));
     }
 
     private synchronized void warn(Throwable failure) {

@@ -86,7 +86,7 @@ final class GossipBusBridge implements BusBridge, DisposableBean {
     }
 
     /**
-     * Sends an event. An operator who calls an endpoint learns whether all members have it. The application's own code does not wait for
+     * Sends an event. An operator who calls an endpoint waits a few seconds for all members. The application's own code does not wait for
      * them: it may run on a thread that serves many requests.
      */
     @Override

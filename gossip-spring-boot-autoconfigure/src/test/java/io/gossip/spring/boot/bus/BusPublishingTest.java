@@ -25,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.annotation.Autowired;
@@ -136,6 +137,20 @@ class BusPublishingTest {
     }
 
     @Test
+    @Tag("slow")
+    void theCallOfAnEndpointSucceedsWithAWarningThatNamesAFrozenMember() {
+        Serf frozen = addMember();
+        members.suspect(frozen);
+
+        assertThat(warningOf(new RefreshBusEndpoint(context, "shop:1", new PathDestinationFactory())::busRefresh))
+                .contains("has not been confirmed by " + frozen.self().name() + " within 5 s");
+
+        assertThat(atMember).isEmpty();
+        members.recover(frozen);
+        await().until(() -> atMember.size() == 1);
+    }
+
+    @Test
     void closingWaitsUntilAllMembersHaveWhatWasPublished() {
         Serf member = addMember();
         members.suspect(member);
@@ -152,6 +167,14 @@ class BusPublishingTest {
     @Test
     @DirtiesContext
     void anEventThatTheNodeCannotSendIsLogged() {
+        context.getBean(GossipNode.class).shutdown();
+
+        assertThat(warningOf(() -> context.publishEvent(change("secret"))))
+                .startsWith("The event was not sent to all members")
+                .doesNotContain("secret");
+    }
+
+    private static String warningOf(Runnable action) {
         Logger logger = (Logger) LoggerFactory.getLogger(GossipBusBridge.class.getPackageName());
         ListAppender<ILoggingEvent> lines = new ListAppender<>();
         lines.list = new CopyOnWriteArrayList<>();
@@ -159,13 +182,9 @@ class BusPublishingTest {
         logger.addAppender(lines);
         logger.setLevel(Level.WARN);
         try {
-            context.getBean(GossipNode.class).shutdown();
-            context.publishEvent(change("secret"));
-
+            action.run();
             await().until(() -> !lines.list.isEmpty());
-            assertThat(lines.list.get(0).getFormattedMessage())
-                    .startsWith("The event was not sent to all members")
-                    .doesNotContain("secret");
+            return lines.list.get(0).getFormattedMessage();
         } finally {
             logger.setLevel(null);
             logger.detachAppender(lines);
