@@ -7,7 +7,12 @@ import org.jspecify.annotations.Nullable;
 /** The calls that have not ended. Only the last late ones are kept, because a cancelled call may never be reported. */
 final class OpenCalls {
 
-    record OpenCall(int id, CalledInstance instance, long began, boolean late) {}
+    record OpenCall(int id, CalledInstance instance, long began, boolean late) {
+
+        OpenCall asLate() {
+            return new OpenCall(id, instance, began, true);
+        }
+    }
 
     private static final int MAX_LATE = 10_000;
 
@@ -38,7 +43,7 @@ final class OpenCalls {
             return null;
         }
         onTime.remove(oldest.id);
-        late.put(oldest.id, new OpenCall(oldest.id, oldest.instance, oldest.began, true));
+        late.put(oldest.id, oldest.asLate());
         if (late.size() > MAX_LATE) {
             late.remove(late.keySet().iterator().next());
         }

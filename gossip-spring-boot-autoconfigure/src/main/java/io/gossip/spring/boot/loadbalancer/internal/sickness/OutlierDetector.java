@@ -39,6 +39,7 @@ public final class OutlierDetector<K> {
     private volatile boolean troubled;
     private boolean outdated;
     private long lastTrouble;
+    private long lastRepetition;
     private volatile AvoidanceDecision<K> decision = new AvoidanceDecision<>(Map.of(), Set.of(), false, Set.of());
 
     /** @param random returns numbers from 0 to 1 */
@@ -49,6 +50,7 @@ public final class OutlierDetector<K> {
         this.budgets = new LossBudgets(baseline, random, now);
         this.zone = new ZoneWatch(random, now);
         this.lastTrouble = now - CALM;
+        this.lastRepetition = now - 1;
     }
 
     /** Until this is called, only instances that say that they are unhealthy are avoided. */
@@ -152,6 +154,30 @@ public final class OutlierDetector<K> {
             OpenCalls.OpenCall ended = open.end(id);
             if (ended != null) {
                 ended(ended, outcome, now);
+            }
+        });
+    }
+
+    /** Records that the call which has just begun is a further attempt, perhaps a hedged one. */
+    public void repeated() {
+        run(now -> lastRepetition = now);
+    }
+
+    /**
+     * Ends a call that is abandoned before its deadline. If a {@linkplain #repeated further attempt} may have answered
+     * in its place, nothing is lost, and a long wait shows that the instance is slow, not that it fails.
+     */
+    public void cancelledEarly(Object call) {
+        int id = System.identityHashCode(call);
+        run(now -> {
+            OpenCalls.OpenCall ended = open.end(id);
+            if (ended != null) {
+                boolean hedged = lastRepetition - ended.began() >= 0;
+                if (hedged && !ended.late() && baseline.delayOf(ended.instance(), now - ended.began()) > 0) {
+                    late(ended.instance(), now);
+                    ended = ended.asLate();
+                }
+                ended(ended, hedged ? Outcome.UNSENT : Outcome.ABANDONED, now);
             }
         });
     }
