@@ -33,10 +33,13 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.boot.health.contributor.Health;
 import org.springframework.boot.health.contributor.HealthIndicator;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.cloud.client.discovery.DiscoveryClient;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.grpc.client.GrpcChannelFactory;
@@ -136,6 +139,33 @@ class SickInstancesIT {
 
         instances.get("a").recover();
         awaitAnswers(impatient, "a", "b", "c");
+    }
+
+    @Test
+    @ExtendWith(OutputCaptureExtension.class)
+    void anInstanceThatLosesHedgedCallsIsAvoidedAsSlow(CapturedOutput log) {
+        Map<String, ?> everyMethod =
+                Map.of("name", List.of(Map.of()), "hedgingPolicy", Map.of("maxAttempts", 3.0, "hedgingDelay", "0.2s"));
+        ManagedChannel hedging = Grpc.newChannelBuilder("gossip:///billing", InsecureChannelCredentials.create())
+                .defaultLoadBalancingPolicy("gossip")
+                .defaultServiceConfig(Map.of("methodConfig", List.of(everyMethod)))
+                .build();
+        try {
+            awaitAnswers(hedging, "a", "b", "c");
+            int before = log.length();
+
+            instances.get("a").answer = Answer.NONE;
+            await().atMost(LIMIT).until(() -> {
+                assertThat(answers(hedging)).isSubsetOf("b", "c");
+                return log.getAll().substring(before).contains("Avoiding the instance");
+            });
+
+            assertThat(log.getAll().substring(before))
+                    .contains("take much longer than usual")
+                    .doesNotContain("its calls fail");
+        } finally {
+            hedging.shutdownNow();
+        }
     }
 
     @Test

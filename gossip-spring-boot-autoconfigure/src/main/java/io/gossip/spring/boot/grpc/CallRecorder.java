@@ -45,16 +45,22 @@ final class CallRecorder extends ClientStreamTracer.Factory {
         }
         onCall.accept(headers);
         service.called(instance, hasKey);
-        return service.settings().learnFromCalls() ? new Attempt() : new ClientStreamTracer() {};
+        return service.settings().learnFromCalls() ? new Attempt(stream) : new ClientStreamTracer() {};
     }
 
     private final class Attempt extends ClientStreamTracer {
 
         private final AtomicBoolean ended = new AtomicBoolean();
+        private final HedgeWatch hedges;
+
+        Attempt(StreamInfo stream) {
+            hedges = new HedgeWatch(service.detector(), stream.getCallOptions());
+        }
 
         @Override
         public void streamCreated(Attributes transport, Metadata headers) {
             service.started(instance, this, hasKey);
+            hedges.started(headers);
         }
 
         /** A stream of answers may last for hours, so it has succeeded once it has begun. A single answer can still break off. */
@@ -67,6 +73,7 @@ final class CallRecorder extends ClientStreamTracer.Factory {
 
         @Override
         public void streamClosed(Status status) {
+            hedges.closed(this, status);
             end(GrpcOutcomes.of(status));
         }
 

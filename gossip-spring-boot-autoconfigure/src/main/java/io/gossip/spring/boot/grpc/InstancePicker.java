@@ -43,10 +43,6 @@ import org.springframework.cloud.client.ServiceInstance;
  */
 final class InstancePicker extends SubchannelPicker {
 
-    /** gRPC adds this to the metadata of a retry, and of a hedged attempt. */
-    private static final Metadata.Key<String> EARLIER_ATTEMPTS =
-            Metadata.Key.of("grpc-previous-rpc-attempts", Metadata.ASCII_STRING_MARSHALLER);
-
     private static final Pattern COUNT = Pattern.compile("\\d{1,2}");
 
     /** What outlasts the pickers of a service in one channel. */
@@ -177,7 +173,7 @@ final class InstancePicker extends SubchannelPicker {
 
     /** An application may pass on the metadata of its own caller, so the value can be any text. */
     private static int earlierAttempts(Metadata call) {
-        String count = call.get(EARLIER_ATTEMPTS);
+        String count = call.get(HedgeWatch.EARLIER_ATTEMPTS);
         return count != null && COUNT.matcher(count).matches() ? Integer.parseInt(count) : 0;
     }
 }
