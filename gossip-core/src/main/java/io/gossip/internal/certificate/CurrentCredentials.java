@@ -1,5 +1,8 @@
 package io.gossip.internal.certificate;
 
+import io.gossip.internal.Problem;
+import io.gossip.internal.Problem.Kind;
+import io.gossip.internal.ProblemList;
 import io.gossip.runtime.ConfigurationException;
 import java.time.Duration;
 import java.time.Instant;
@@ -112,20 +115,25 @@ public final class CurrentCredentials implements Supplier<KeyMaterial> {
         Decision decision = decision();
         OwnChain chain = decision.inUse.ownChain();
         Instant now = clock.instant();
-        List<String> warnings = new ArrayList<>();
-        String advice = now.isBefore(chain.validFrom())
+        List<Problem> warnings = new ArrayList<>();
+        boolean early = now.isBefore(chain.validFrom());
+        Kind invalid = early ? Kind.CERTIFICATE_NOT_YET_VALID : Kind.CERTIFICATE_EXPIRED;
+        String advice = early
                 ? ". Check the clocks: other nodes may reject this one until then"
                 : ". Other nodes reject this one until it is renewed";
         chain.invalidity(now)
-                .map(why -> "The " + why + advice)
-                .or(() -> chain.nearEnd(now).map(end -> "The " + end + ". Renew it before then"))
+                .map(why -> new Problem(invalid, "", now, "The " + why + advice))
+                .or(() -> chain.nearEnd(now)
+                        .map(end -> new Problem(
+                                Kind.CERTIFICATE_EXPIRES, "", now, "The " + end + ". Renew it before then")))
                 .ifPresent(warnings::add);
         if (decision.refusal != null) {
-            warnings.add("The renewed certificate is not used: " + decision.refusal
+            String text = "The renewed certificate is not used: " + decision.refusal
                     + ". This node keeps its old certificate and authorities until "
-                    + (decision.holdsUntil.equals(Instant.MAX) ? "the renewal is corrected" : "then"));
+                    + (decision.holdsUntil.equals(Instant.MAX) ? "the renewal is corrected" : "then");
+            warnings.add(new Problem(Kind.RENEWAL_REFUSED, "", now, text));
         }
-        return List.copyOf(warnings);
+        return new ProblemList<>(warnings, Problem::text);
     }
 
     private Decision decision() {

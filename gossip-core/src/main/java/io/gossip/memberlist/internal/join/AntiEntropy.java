@@ -1,5 +1,6 @@
 package io.gossip.memberlist.internal.join;
 
+import io.gossip.internal.Problem;
 import io.gossip.memberlist.MemberlistConfig;
 import io.gossip.memberlist.MemberlistMetrics;
 import io.gossip.memberlist.Refinement;
@@ -411,6 +412,7 @@ public final class AntiEntropy implements MemberTable.Listener {
                     earlyNanos = shortestNanos();
                 } else {
                     warnings.warn(
+                            Problem.Kind.NO_TCP,
                             log,
                             peer.name,
                             "Could not exchange states with '{}': {}. If it stays a member, check that {} can be"

@@ -1,13 +1,16 @@
 package io.gossip.memberlist.internal.join;
 
+import io.gossip.internal.Problem.Kind;
 import io.gossip.memberlist.SeedAddress;
 import io.gossip.memberlist.internal.report.Warnings;
 import io.gossip.runtime.EventLoop;
 import io.gossip.wire.Address;
 import java.net.InetSocketAddress;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -31,6 +34,8 @@ final class IsolationWarning {
     private final EventLoop loop;
     private final Warnings warnings;
     private final Map<SeedAddress, String> silentSeeds = new LinkedHashMap<>();
+    private final Set<SeedAddress> resolvedSeeds = new HashSet<>();
+    private Kind reported = Kind.SEEDS_SILENT;
     private long aloneSince;
     private boolean informed;
 
@@ -60,6 +65,7 @@ final class IsolationWarning {
     void ended() {
         reason = null;
         silentSeeds.clear();
+        resolvedSeeds.clear();
         rejected = false;
         informed = false;
     }
@@ -69,12 +75,24 @@ final class IsolationWarning {
         if (!rejected) {
             rejected = true;
             informed = true;
-            warnings.warn(log, "", "This node cannot join through {}: {}. {}", Address.of(seed), failure, advice());
+            warnings.warn(
+                    Kind.SEEDS_REJECT,
+                    log,
+                    "",
+                    "This node cannot join through {}: {}. {}",
+                    Address.of(seed),
+                    failure,
+                    advice());
         }
     }
 
     /** Called when an attempt with a seed has failed. */
-    void failed(SeedAddress seed, String failure, boolean hasWaited) {
+    void failed(SeedAddress seed, String failure, boolean resolved, boolean hasWaited) {
+        if (resolved) {
+            resolvedSeeds.add(seed);
+        } else {
+            resolvedSeeds.remove(seed);
+        }
         silentSeeds.put(seed, failure);
         if (!informed && hasWaited) {
             informed = true;
@@ -83,11 +101,14 @@ final class IsolationWarning {
                     "No seed has answered yet, which is normal for the first node; still trying{}",
                     seed.isLoopback() ? "" : " (" + failure + ")");
         } else if (loop.nanoTime() - aloneSince >= isolatedAfterNanos) {
-            boolean isNews = reason == null;
+            Kind kind =
+                    rejected ? Kind.SEEDS_REJECT : resolvedSeeds.isEmpty() ? Kind.SEEDS_UNRESOLVED : Kind.SEEDS_SILENT;
+            boolean isNews = reason == null || kind != reported;
+            reported = kind;
             reason = "none of the configured seeds " + (rejected ? "accepts it: " : "answers: ")
                     + silentSeeds.values().stream().limit(FAILURES_SHOWN).collect(Collectors.joining("; "));
             if (isNews) {
-                warnings.warn(log, "", "This node is alone, as {}. {}; still trying", reason, advice());
+                warnings.warn(kind, log, "", "This node is alone, as {}. {}; still trying", reason, advice());
             }
         }
     }

@@ -314,7 +314,9 @@ public final class Rejoiner implements MemberTable.Listener {
         if (!resolving.add(seed)) {
             return;
         }
+        AtomicBoolean resolved = new AtomicBoolean();
         Predicate<InetSocketAddress> skipped = address -> {
+            resolved.set(true);
             resolving.remove(seed);
             boolean busy = contacted.contains(address) || contacted.size() >= MAX_CONTACTED;
             return pauses.isPaused(address) || needless(address) || busy;
@@ -322,7 +324,7 @@ public final class Rejoiner implements MemberTable.Listener {
         attempt(seed, skipped, this::exchangeWithSeed, failures -> {
             resolving.remove(seed);
             if (started && alone() && !failures.isEmpty()) { // there is none if the seed is this node itself
-                isolation.failed(seed, failures.get(0), delays.hasWaited());
+                isolation.failed(seed, failures.get(0), resolved.get(), delays.hasWaited());
             }
         });
     }

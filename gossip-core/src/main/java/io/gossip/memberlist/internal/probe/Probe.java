@@ -1,5 +1,6 @@
 package io.gossip.memberlist.internal.probe;
 
+import io.gossip.internal.Problem;
 import io.gossip.memberlist.Inspection;
 import io.gossip.memberlist.MemberlistConfig;
 import io.gossip.memberlist.MemberlistMetrics;
@@ -352,6 +353,7 @@ public final class Probe implements PendingAcks.Listener, Transport.SendListener
                             target.name,
                             suppressed -> tools.warnings()
                                     .warn(
+                                            Problem.Kind.NO_UDP,
                                             log,
                                             target.name,
                                             "'{}' answers over TCP but not over UDP: check that no firewall drops"

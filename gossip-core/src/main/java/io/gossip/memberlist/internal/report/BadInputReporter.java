@@ -1,5 +1,6 @@
 package io.gossip.memberlist.internal.report;
 
+import io.gossip.internal.Problem.Kind;
 import io.gossip.memberlist.MemberlistMetrics;
 import io.gossip.runtime.LogLimiter;
 import io.gossip.runtime.Printable;
@@ -37,10 +38,17 @@ public final class BadInputReporter {
     /** Reports malformed bytes. */
     public void rejected(InetSocketAddress source, WireException why) {
         count(why.reason());
+        Kind kind = switch (why.reason()) {
+            case LABEL -> Kind.OTHER_LABEL;
+            case ENCRYPTION -> Kind.OTHER_KEY;
+            case TOO_LARGE, OVERLOAD -> Kind.SELF_EXPLANATORY;
+            default -> Kind.STRAY_INPUT;
+        };
         limiter.log(
                 why.reason().name(),
                 source.getAddress(),
                 suppressed -> warn(
+                        kind,
                         source.getAddress(),
                         "Dropped input from {}: {} ({}){}",
                         text(source),
@@ -61,6 +69,7 @@ public final class BadInputReporter {
                 kind,
                 source.getAddress(),
                 suppressed -> warn(
+                        Kind.FAILED_HANDSHAKE,
                         List.of(kind, source.getAddress()),
                         "Failed handshake with {}: {}{}",
                         text(source),
@@ -75,6 +84,7 @@ public final class BadInputReporter {
                 what,
                 source.getAddress(),
                 suppressed -> warn(
+                        Kind.STRAY_INPUT,
                         source.getAddress(),
                         "Refused a message from {} ({}): {}{}",
                         text(source),
@@ -95,7 +105,12 @@ public final class BadInputReporter {
                 kind,
                 "",
                 suppressed -> warn(
-                        kind, "Ignored a message about '{}': {}{}", Printable.of(node), why.get(), more(suppressed)));
+                        Kind.SELF_EXPLANATORY,
+                        kind,
+                        "Ignored a message about '{}': {}{}",
+                        Printable.of(node),
+                        why.get(),
+                        more(suppressed)));
     }
 
     /** Reports input above a limit. */
@@ -105,6 +120,7 @@ public final class BadInputReporter {
                 what,
                 source.getAddress(),
                 suppressed -> warn(
+                        Kind.SELF_EXPLANATORY,
                         source.getAddress(),
                         "Dropped input from {}: too many {} at a time{}",
                         text(source),
@@ -121,8 +137,8 @@ public final class BadInputReporter {
         return Address.text(source.getAddress().getHostAddress(), source.getPort());
     }
 
-    private void warn(Object peer, String format, Object... arguments) {
-        warnings.warn(log, peer, format, arguments);
+    private void warn(Kind kind, Object peer, String format, Object... arguments) {
+        warnings.warn(kind, log, peer, format, arguments);
     }
 
     private void count(WireException.Reason reason) {

@@ -1,5 +1,8 @@
 package io.gossip.memberlist.internal.report;
 
+import io.gossip.internal.Problem;
+import io.gossip.internal.Problem.Kind;
+import io.gossip.internal.ProblemList;
 import io.gossip.memberlist.Warning;
 import io.gossip.runtime.EventLoop;
 import java.util.ArrayList;
@@ -19,12 +22,17 @@ public final class Warnings {
     private final EventLoop loop;
 
     /** By kind and peer, so that a message that is repeated replaces the earlier one; the last one comes last. */
-    private final Map<List<Object>, Warning> known = new LinkedHashMap<>();
+    private final Map<List<Object>, Problem> known = new LinkedHashMap<>();
 
     private volatile List<Warning> published = List.of();
 
     public Warnings(EventLoop loop) {
         this.loop = loop;
+    }
+
+    /** Logs and remembers a warning that is {@linkplain Kind#SELF_EXPLANATORY self-explanatory}. */
+    public void warn(Logger log, Object peer, String format, @Nullable Object... arguments) {
+        warn(Kind.SELF_EXPLANATORY, log, peer, format, arguments);
     }
 
     /**
@@ -33,17 +41,17 @@ public final class Warnings {
      * @param peer what it is about, so that messages about others are kept
      * @param format as for a logger
      */
-    public void warn(Logger log, Object peer, String format, @Nullable Object... arguments) {
+    public void warn(Kind kind, Logger log, Object peer, String format, @Nullable Object... arguments) {
         String text = MessageFormatter.arrayFormat(format, arguments).getMessage();
         List<Object> key = List.of(format, peer);
         known.remove(key);
-        known.put(key, new Warning(loop.calendarTime(), text));
+        known.put(key, new Problem(kind, peer.toString(), loop.calendarTime(), text));
         if (known.size() > MAX_WARNINGS) {
             known.remove(known.keySet().iterator().next());
         }
-        List<Warning> lastFirst = new ArrayList<>(known.values());
+        List<Problem> lastFirst = new ArrayList<>(known.values());
         Collections.reverse(lastFirst);
-        published = List.copyOf(lastFirst);
+        published = new ProblemList<>(lastFirst, problem -> new Warning(problem.time(), problem.text()));
         log.warn("{}", text);
     }
 

@@ -6,6 +6,8 @@ import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
+import io.gossip.internal.Problem;
+import io.gossip.internal.ProblemList;
 import io.gossip.memberlist.MemberlistConfig;
 import io.gossip.memberlist.TestCluster;
 import io.gossip.memberlist.TestNode;
@@ -58,6 +60,18 @@ class LonelyNodeTest {
                 .asString()
                 .startsWith("WARN This node is alone, as none of the configured seeds answers")
                 .contains("10.0.0.8:7946: ", "10.0.0.9:7946: ");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"keycloak.example.internal, SEEDS_UNRESOLVED", "10.0.0.8, SEEDS_SILENT"})
+    void theWarningHasTheKindOfItsCause(String seed, Problem.Kind kind) {
+        TestCluster cluster =
+                new TestCluster(1, name -> MemberlistConfig.lan(name).seeds(List.of(seed)));
+        TestNode alone = cluster.start("n1", "10.0.0.1");
+        cluster.advance(Duration.ofMinutes(3));
+        assertThat(ProblemList.behind(alone.node.warnings()))
+                .extracting(Problem::kind)
+                .containsExactly(kind);
     }
 
     @Test
