@@ -12,7 +12,8 @@ public class CallCounterBenchmark extends MicroBenchmark {
     /** One call. */
     @Benchmark
     public void count() {
-        counter.begin();
-        counter.count(Outcome.SUCCEEDED);
+        counter.begin(this);
+        counter.answered(this);
+        counter.end(this, Outcome.SUCCEEDED);
     }
 }

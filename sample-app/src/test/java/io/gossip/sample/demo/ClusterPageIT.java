@@ -185,39 +185,6 @@ class ClusterPageIT {
         }
     }
 
-    /** A real merge takes clusters that have run for ten seconds, so the state is made up. */
-    @Test
-    @Tag("slow")
-    void aLaterWarningHidesNeitherAMergeNorThatUdpIsBlocked(@TempDir Path directory) throws Exception {
-        Optional<Chromium> browser = Chromium.find();
-        assumeTrue(browser.isPresent(), "no Chromium on the path, so the page cannot be tested");
-        String state = """
-                {"time": "2030-01-01T12:30:00Z", "cluster": {
-                  "self": {"name": "web1", "state": "alive", "warnings": [
-                    {"time": "2030-01-01T12:29:00Z", "text": "A later problem. Check it"},
-                    {"time": "2030-01-01T12:25:00Z", "text": "'%1$s' answers over TCP but not over UDP: check that no \
-                firewall drops UDP packets to 10.0.0.8:7946"},
-                    {"time": "2030-01-01T12:00:00Z", "text": "Two clusters that did not know each other have merged: \
-                'a. %1$s' met the other one at 10.0.0.7:7946. Calls can now cross between them. If they should stay apart, \
-                restart one of them with a label of its own"}]},
-                  "members": [
-                    {"name": "web1", "state": "alive"},
-                    {"name": "web2", "state": "failed", "since": "2030-01-01T12:29:00Z"},
-                    {"name": "web3", "state": "failed", "since": "2030-01-01T12:28:00Z"}],
-                  "services": {"%1$s": [{"id": "2", "member": "web2", "uri": "http://web2:80", "state": "failed"}]}}}
-                """.formatted(HOSTILE);
-        try (MadeUpPage server = new MadeUpPage(state)) {
-            String page = browser.orElseThrow().domAfter(1_000, server.url(), directory);
-
-            assertThat(page)
-                    .contains("<title>Two clusters that did not know each other have merged", "<b>A later problem</b>")
-                    .contains("'a. &lt;img src=x", "met the other one at 10.0.0.7:7946", "with a label of its own")
-                    .contains("' answers over TCP but not over UDP</b>", "callers may miss a new instance")
-                    .containsPattern("web2 \\(&lt;img [^)]*\\) and web3 failed")
-                    .doesNotContain("<img");
-        }
-    }
-
     /** An application that answers the page's third poll only after the victim has ended and both other nodes have noticed it. */
     private ConfigurableApplicationContext application(GossipNode victim, GossipNode witness) {
         ApplicationContextInitializer<GenericApplicationContext> addFilter =

@@ -10,26 +10,33 @@ import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
 
-/** Serves the real files of the cluster page with a state that a test has made up. */
+/** Serves the real files of the cluster page with a state that a test supplies. */
 final class MadeUpPage implements AutoCloseable {
 
     /**
-     * Shows the page in a frame as wide as a phone, which a browser's window cannot be. Opens all that is folded, types
-     * the fragment of its URL into the filter, and copies the result into its own document.
+     * Shows the page in a frame as wide as a phone, which a browser's window cannot be. Opens all that is folded,
+     * clicks the service that the fragment of its URL names or else types the fragment into the filter, and copies the
+     * result into its own document.
      */
     private static final String PHONE = """
             <iframe src="page.html" style="width: 390px; height: 800px; border: 0"></iframe><pre></pre>
             <script>
             setInterval(() => {
               const page = frames[0].document, filter = page.getElementById("filter");
-              if (!filter) return;
-              page.querySelectorAll("details.more").forEach(folded => folded.open = true);
-              filter.value = location.hash.slice(1);
-              filter.dispatchEvent(new Event("input"));
+              if (!filter ) return;
+              page.querySelectorAll("details").forEach(folded => folded.open = true);
+              const text = location.hash.slice(1), box = page.getElementById("map " + text);
+              if (!box) {
+                filter.value = text;
+                filter.dispatchEvent(new Event("input"));
+              } else if (box.ariaPressed !== "true") {
+                box.dispatchEvent(new Event("click", { bubbles: true }));
+              }
               const { scrollWidth, clientWidth } = page.documentElement;
               document.querySelector("pre").textContent = "too wide by " + (scrollWidth - clientWidth) + "; "
                 + page.querySelectorAll(".calls tbody tr").length + " rows; "
-                + page.querySelectorAll(".finding").length + " findings; " + page.images.length + " images";
+                + page.querySelectorAll(".finding").length + " findings; " + page.images.length + " images; "
+                + page.querySelectorAll(".box").length + " boxes";
             }, 400);
             </script>
             """;

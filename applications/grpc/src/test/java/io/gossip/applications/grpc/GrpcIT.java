@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.gossip.Gossip;
 import io.gossip.GossipNode;
+import io.gossip.spring.boot.internal.calls.CalledServices;
 import io.grpc.Attributes;
 import io.grpc.Channel;
 import io.grpc.ClientTransportFilter;
@@ -95,6 +96,35 @@ class GrpcIT {
 
         start("second", WebApplicationType.NONE);
         await().untilAsserted(() -> assertThat(answering()).containsExactly("first", "second"));
+    }
+
+    @Test
+    void callsThatFindNoInstanceCountAsFailedOnTheClusterPage() {
+        awaitFailuresOf(CalledServices.UNKNOWN);
+        Server only = start("only", WebApplicationType.NONE);
+        await().ignoreExceptions().until(() -> Billing.instance(billing).equals("only"));
+        only.context.close();
+        await().until(() -> instances().isEmpty());
+        awaitFailuresOf("billing");
+    }
+
+    private void awaitFailuresOf(String service) {
+        await().atMost(Duration.ofSeconds(60)).untilAsserted(() -> {
+            double before = failures(service);
+            for (int call = 0; call < 100; call++) {
+                assertThatExceptionOfType(StatusRuntimeException.class)
+                        .isThrownBy(() -> Billing.instance(billing))
+                        .withMessageContaining("No instance");
+            }
+            assertThat(failures(service)).isGreaterThan(before + 5);
+        });
+    }
+
+    private double failures(String service) {
+        return shop.getBean(CalledServices.class).report().stream()
+                .filter(row -> row.service().equals(service))
+                .mapToDouble(row -> row.failuresPerSecond())
+                .sum();
     }
 
     @Test

@@ -82,8 +82,13 @@ public final class CallQueries {
         List<QueryMessage> questions = List.copyOf(waiting);
         waiting.clear();
         if (report != null) {
-            Bytes answer = fit(report);
-            questions.forEach(query -> queries.answer(query, answer));
+            Map<Boolean, Bytes> answers = new HashMap<>();
+            for (QueryMessage query : questions) {
+                Bytes answer = answers.computeIfAbsent(
+                        CallReport.isDetailed(query.payload()),
+                        detailed -> fit(detailed ? report : report.withoutDetails()));
+                queries.answer(query, answer);
+            }
         }
     }
 
@@ -114,7 +119,7 @@ public final class CallQueries {
         Map<String, CallReport> reports = new HashMap<>();
         queries.ask(
                 asked,
-                Query.of(QUERY, Bytes.EMPTY).within(TIMEOUT),
+                Query.of(QUERY, Bytes.of(new byte[] {CallReport.DETAILED})).within(TIMEOUT),
                 (member, payload) -> {
                     try {
                         reports.put(member, CallReport.decode(payload));

@@ -9,6 +9,7 @@ import io.gossip.serf.Serf;
 import io.gossip.serf.VirtualCluster;
 import io.gossip.serf.internal.CallReport;
 import io.gossip.serf.internal.CallReport.Avoidance;
+import io.gossip.serf.internal.CallReport.Detail;
 import io.gossip.serf.internal.CallReport.Row;
 import io.gossip.serf.internal.message.QueryMessage;
 import io.gossip.serf.internal.message.QueryResponse;
@@ -65,6 +66,22 @@ class CallQueriesTest {
     @Test
     void aMemberAnswersWithItsReport() {
         assertThat(ask("shop", "other", "unknown")).isEqualTo(Map.of("shop", REPORT));
+    }
+
+    @Test
+    void onlyAMemberThatAsksForDetailsGetsThem() {
+        Detail detail = new Detail(0.125, 2, 9, 8, 70, 3_000.5, 0.25, List.of("stokc"));
+        Row row = new Row("zz", true, "billing", 12.5, 0.25, 3, SICK.avoided(), detail);
+        CallReport detailed = new CallReport("shop", true, 1, List.of(row));
+        shop.callReports().answerWith(() -> detailed);
+
+        sendQuestion("other", other.localNode().address(), 0);
+        assertThat(ask("shop")).containsEntry("shop", detailed);
+        cluster.time.advance(LIMIT);
+
+        assertThat(messages(receivedByOther, QueryResponse.class))
+                .extracting(QueryResponse::payload)
+                .containsExactly(REPORT.encode());
     }
 
     @Test

@@ -24,12 +24,22 @@ final class GossipPageEndpoint {
     private static final String PAGE = "page.html";
     private static final String SCRIPT = "text/javascript";
     private static final Map<String, String> FILES = Map.of(
-            "page.css", "text/css",
-            "page.svg", "image/svg+xml",
-            "page.js", SCRIPT,
-            "calls.js", SCRIPT,
-            "findings.js", SCRIPT,
-            "elements.js", SCRIPT);
+            "page.css",
+            "text/css",
+            "page.svg",
+            "image/svg+xml",
+            "page.js",
+            SCRIPT,
+            "calls.js",
+            SCRIPT,
+            "summary.js",
+            SCRIPT,
+            "map.js",
+            SCRIPT,
+            "words.js",
+            SCRIPT,
+            "elements.js",
+            SCRIPT);
 
     private final PageState state;
     private final String path;
@@ -78,7 +88,7 @@ final class GossipPageEndpoint {
 
     /** All files of the page. */
     static List<ClassPathResource> files() {
-        return Stream.concat(Stream.of(PAGE), FILES.keySet().stream())
+        return Stream.concat(Stream.of(PAGE, Finding.TEXTS), FILES.keySet().stream())
                 .map(GossipPageEndpoint::resource)
                 .toList();
     }

@@ -1,8 +1,10 @@
 package io.gossip.spring.boot.actuate;
 
+import io.gossip.discovery.MemberLog;
 import io.gossip.discovery.ServiceInstance;
 import io.gossip.runtime.Printable;
-import io.gossip.spring.boot.actuate.GossipEndpoint.ChangeDescriptor;
+import io.gossip.serf.Member;
+import io.gossip.serf.MemberStatus;
 import io.gossip.spring.boot.internal.SelfReport;
 import io.gossip.wire.Address;
 import java.time.Instant;
@@ -19,6 +21,16 @@ final class InstanceHistory {
 
     /** Instances that have left are forgotten when this many others have had trouble since. */
     private static final int MAX_TROUBLED = 10_000;
+
+    /** An entry in the history of the page, which colours it by its kind. */
+    record Change(Instant time, String member, String text, String kind) {
+
+        static Change of(Member member) {
+            boolean suspected = member.status() == MemberStatus.ALIVE && member.suspected();
+            String kind = suspected ? "suspected" : Words.lower(member.status());
+            return new Change(member.cause().since(), member.name(), MemberLog.describe(member), kind);
+        }
+    }
 
     enum Condition {
         WELL("is in service and well again"),
@@ -40,7 +52,7 @@ final class InstanceHistory {
     }
 
     private final Map<List<String>, Condition> troubled = new LinkedHashMap<>();
-    private final Deque<ChangeDescriptor> changes = new ArrayDeque<>();
+    private final Deque<Change> changes = new ArrayDeque<>();
 
     synchronized void note(ServiceInstance instance, Condition now) {
         List<String> id = List.of(instance.service(), instance.instanceId());
@@ -51,7 +63,7 @@ final class InstanceHistory {
         String text = Printable.of(instance.service()) + " at " + Address.text(instance.host(), instance.port()) + " ("
                 + Printable.of(instance.member().isEmpty() ? instance.instanceId() : instance.member()) + ") "
                 + now.text;
-        changes.addFirst(new ChangeDescriptor(Instant.now(), instance.member(), text));
+        changes.addFirst(new Change(Instant.now(), instance.member(), text, Words.lower(now)));
         if (changes.size() > MAX_CHANGES) {
             changes.removeLast();
         }
@@ -61,7 +73,7 @@ final class InstanceHistory {
     }
 
     /** The latest first. */
-    synchronized List<ChangeDescriptor> changes() {
+    synchronized List<Change> changes() {
         return List.copyOf(changes);
     }
 }

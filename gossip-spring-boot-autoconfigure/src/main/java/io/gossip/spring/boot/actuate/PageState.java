@@ -4,12 +4,16 @@ import io.gossip.GossipNode;
 import io.gossip.coordinate.Coordinate;
 import io.gossip.discovery.Catalog;
 import io.gossip.discovery.internal.ProxiedInstances;
+import io.gossip.internal.Problem;
+import io.gossip.internal.ProblemList;
 import io.gossip.serf.Member;
 import io.gossip.serf.MemberStatus;
 import io.gossip.serf.MemberView;
 import io.gossip.serf.Serf;
-import io.gossip.spring.boot.actuate.GossipEndpoint.ChangeDescriptor;
+import io.gossip.spring.boot.actuate.Diagnosis.Facts;
 import io.gossip.spring.boot.actuate.GossipEndpoint.ClusterDescriptor;
+import io.gossip.spring.boot.actuate.InstanceHistory.Change;
+import io.gossip.spring.boot.actuate.NodeFindings.NodeFacts;
 import io.gossip.spring.boot.internal.AvoidedInstances;
 import io.gossip.spring.boot.internal.ImportedService;
 import io.gossip.spring.boot.internal.OverloadedZones;
@@ -47,6 +51,12 @@ final class PageState {
     /** How long a script waits for the members' answers. */
     private static final Duration MAX_WAIT = Duration.ofSeconds(10);
 
+    /** What is normal while changes spread becomes a finding after this time, or after three refreshes. */
+    private static final long PATIENCE_MILLIS = 10_000;
+
+    /** After a longer pause between two requests, nobody knows whether a doubt has lasted. */
+    private static final Duration MAX_PAUSE_OF_DOUBTS = Duration.ofSeconds(90);
+
     private static final int MAX_ROUND_TRIPS = 50;
 
     /** A member that joined after a change learned of it much later, which says nothing about the network. */
@@ -63,6 +73,7 @@ final class PageState {
     private final List<String> misspelled;
     private long askedAtNanos = System.nanoTime() - TimeUnit.MILLISECONDS.toNanos(MAX_REFRESH_MILLIS);
     private volatile Answers answers = new Answers(List.of(), null);
+    private volatile Doubts doubts = new Doubts(Instant.EPOCH, Map.of());
 
     /**
      * Creates the state without asking any member.
@@ -101,27 +112,49 @@ final class PageState {
         if (survey != null) {
             survey.refresh();
         }
-        CallsDescriptor calls = calls();
-        boolean isOpening = calls.calls.pending() > calls.calls.answered();
+        CallSurvey asked = survey;
+        CallTable calls = asked == null ? CallTable.EMPTY : asked.table();
+        List<Member> members = serf.members();
+        List<TroubledInstance> troubled = TroubledInstance.find(
+                instances.current(), members, member -> asked == null ? null : asked.lastReportOf(member));
+        boolean isOpening = calls.pending() > calls.answered();
         Answers last = answers;
-        return new StateDescriptor(
-                Instant.now(),
-                StarterBuild.VERSION,
+        Instant now = Instant.now();
+        Doubts before = doubts;
+        NodeFacts own = nodeFacts();
+        Facts facts = new Facts(
+                now,
                 cluster.cluster(),
+                members,
+                last.views,
+                calls,
+                troubled,
+                instances.history().changes(),
+                own,
+                before.time.plus(MAX_PAUSE_OF_DOUBTS).isAfter(now) ? before.since : Map.of(),
+                Duration.ofMillis(Math.max(PATIENCE_MILLIS, 3 * refreshMillis)));
+        Diagnosis diagnosis = Diagnosis.of(facts);
+        doubts = new Doubts(now, diagnosis.doubts());
+        return new StateDescriptor(
+                now,
+                StarterBuild.VERSION,
+                facts.cluster(),
                 last.views,
                 roundTrips(),
                 last.news,
                 expectedMembers,
                 node.certificate()
-                        .map(own -> CertificateDescriptor.of(own, node.certificateWarnings()))
+                        .map(one -> CertificateDescriptor.of(one, node.certificateWarnings()))
                         .orElse(null),
-                zones.overloads(),
-                imports(),
-                emergency.status(),
+                own.overloadedZones(),
+                own.imports(),
+                own.emergencyFile(),
                 misspelled,
-                calls.calls,
-                calls.troubled,
-                instances.history().changes(),
+                calls,
+                troubled,
+                facts.changes(),
+                serf.history().stream().map(Change::of).toList(),
+                diagnosis,
                 isOpening ? Math.max(MIN_REFRESH_MILLIS, refreshMillis / 5) : refreshMillis);
     }
 
@@ -134,17 +167,21 @@ final class PageState {
             }
             LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(20));
         }
-        return calls();
+        StateDescriptor state = current();
+        return new CallsDescriptor(state.calls, state.troubled, state.diagnosis.findings());
     }
 
-    private CallsDescriptor calls() {
-        CallSurvey asked = survey;
-        return new CallsDescriptor(
-                asked == null ? CallTable.EMPTY : asked.table(),
-                TroubledInstance.find(
-                        instances.current(),
-                        serf.members(),
-                        member -> asked == null ? null : asked.lastReportOf(member)));
+    private NodeFacts nodeFacts() {
+        List<Problem> problems = new ArrayList<>(ProblemList.behind(node.certificateWarnings()));
+        problems.addAll(ProblemList.behind(serf.warnings()));
+        return new NodeFacts(
+                problems,
+                node.certificate().isPresent(),
+                expectedMembers,
+                emergency.status(),
+                zones.overloads(),
+                imports(),
+                misspelled);
     }
 
     private List<ImportDescriptor> imports() {
@@ -203,6 +240,8 @@ final class PageState {
         return new RoundTripsDescriptor(List.copyOf(known.keySet()), millis);
     }
 
+    private record Doubts(Instant time, Map<String, Instant> since) {}
+
     private record Answers(List<MemberView> views, @Nullable NewsDescriptor news) {}
 
     /**
@@ -221,6 +260,7 @@ final class PageState {
      * @param emergencyFile what that file does; null while it does not exist
      * @param misspelled a sentence for each property of this application that has no effect
      * @param changes the last changes of the instances' conditions, the latest first
+     * @param memberChanges the history of {@code cluster}, with the kind of each change
      * @param refreshMillis how long the page waits before it asks again
      */
     record StateDescriptor(
@@ -238,12 +278,15 @@ final class PageState {
             List<String> misspelled,
             CallTable calls,
             List<TroubledInstance> troubled,
-            List<ChangeDescriptor> changes,
+            List<Change> changes,
+            List<Change> memberChanges,
+            Diagnosis diagnosis,
             long refreshMillis)
             implements OperationResponseBody {}
 
     /** The part of the state that scripts may rely on. */
-    record CallsDescriptor(CallTable calls, List<TroubledInstance> troubled) implements OperationResponseBody {}
+    record CallsDescriptor(CallTable calls, List<TroubledInstance> troubled, List<Finding> findings)
+            implements OperationResponseBody {}
 
     /**
      * An imported service.

@@ -61,6 +61,9 @@ final class CallRecorder extends ClientStreamTracer.Factory {
         public void streamCreated(Attributes transport, Metadata headers) {
             service.started(instance, this, hasKey);
             hedges.started(headers);
+            if (method.getType() != MethodDescriptor.MethodType.UNARY) {
+                service.counter().streams(this);
+            }
         }
 
         /** A stream of answers may last for hours, so it has succeeded once it has begun. A single answer can still break off. */

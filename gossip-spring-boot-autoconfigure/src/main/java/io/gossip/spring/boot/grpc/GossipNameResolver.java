@@ -27,6 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
@@ -93,6 +94,9 @@ final class GossipNameResolver extends NameResolver {
         }
     }
 
+    /** gRPC passes a policy no attributes with an error, but gives it the same synchronization context. */
+    private static final Map<SynchronizationContext, BalancedService> SERVICES = new ConcurrentHashMap<>();
+
     private final String authority;
     private final BalancedService service;
     private final DiscoveryClient client;
@@ -143,6 +147,11 @@ final class GossipNameResolver extends NameResolver {
         this.fallback = service.failover() == null ? Map.of() : null;
     }
 
+    /** The service that a channel calls; null if the channel has another resolver. */
+    static @Nullable BalancedService serviceOf(SynchronizationContext channel) {
+        return SERVICES.get(channel);
+    }
+
     @Override
     public String getServiceAuthority() {
         return authority;
@@ -151,6 +160,7 @@ final class GossipNameResolver extends NameResolver {
     @Override
     public void start(Listener2 listener) {
         this.listener = listener;
+        SERVICES.put(channel, service);
         ask();
     }
 
@@ -263,6 +273,7 @@ final class GossipNameResolver extends NameResolver {
     @Override
     public void shutdown() {
         listener = null;
+        SERVICES.remove(channel);
         whenShutDown.accept(this);
     }
 

@@ -4,6 +4,7 @@ import io.gossip.spring.boot.GossipProperties.Loadbalancer;
 import io.gossip.spring.boot.grpc.Connection.Stage;
 import io.gossip.spring.boot.grpc.Connection.SubchannelState;
 import io.gossip.spring.boot.grpc.InstancePicker.Target;
+import io.gossip.spring.boot.internal.Outcome;
 import io.gossip.spring.boot.loadbalancer.internal.BalancedService;
 import io.gossip.spring.boot.loadbalancer.internal.Failover;
 import io.gossip.spring.boot.loadbalancer.internal.Failover.Verdict;
@@ -122,8 +123,16 @@ final class RoutingPolicy extends LoadBalancer {
     @Override
     public void handleNameResolutionError(Status error) {
         if (resolved == null) {
-            channel.updateBalancingState(
-                    ConnectivityState.TRANSIENT_FAILURE, new FixedResultPicker(PickResult.withError(error)));
+            BalancedService service = GossipNameResolver.serviceOf(channel.getSynchronizationContext());
+            channel.updateBalancingState(ConnectivityState.TRANSIENT_FAILURE, new SubchannelPicker() {
+                @Override
+                public PickResult pickSubchannel(PickSubchannelArgs call) {
+                    if (service != null && !call.getCallOptions().isWaitForReady()) {
+                        service.ended(call, Outcome.UNSENT);
+                    }
+                    return PickResult.withError(error);
+                }
+            });
         }
     }
 

@@ -13,6 +13,7 @@ import org.springframework.cloud.client.ServiceInstance;
 import org.springframework.cloud.client.loadbalancer.CompletionContext;
 import org.springframework.cloud.client.loadbalancer.LoadBalancerLifecycle;
 import org.springframework.cloud.client.loadbalancer.Request;
+import org.springframework.cloud.client.loadbalancer.RequestData;
 import org.springframework.cloud.client.loadbalancer.Response;
 import org.springframework.cloud.client.loadbalancer.ResponseData;
 import org.springframework.http.HttpHeaders;
@@ -64,6 +65,12 @@ final class CallResults implements LoadBalancerLifecycle<Object, Object, Service
             BalancedService service = serviceOf(instance);
             connectivity.called(service.asListed(instance));
             service.started(instance, request, service.keyOf(request) != null);
+            RequestData data = Attempts.dataOf(request);
+            if (data != null
+                    && data.getHeaders() != null
+                    && "websocket".equalsIgnoreCase(data.getHeaders().getUpgrade())) {
+                service.counter().streams(request);
+            }
             Attempts attempts = Attempts.of(request);
             if (attempts != null) {
                 attempts.begin(service, request);
@@ -96,6 +103,8 @@ final class CallResults implements LoadBalancerLifecycle<Object, Object, Service
         boolean hasBody = outcome == Outcome.SUCCEEDED && !isStream(call.getClientResponse());
         if (attempts == null || !attempts.awaitBody(request, hasBody)) {
             serviceOf(instance).ended(request, outcome);
+        } else {
+            serviceOf(instance).counter().answered(request);
         }
     }
 

@@ -1,17 +1,20 @@
 /* The table of who calls whom. It has the calls of the members that answered, so it cannot prove that a service has no callers. */
 
 import { details, el, fill } from "./elements.js";
-import { ago, groups, isFailing, names, percent, usesFallback } from "./findings.js";
+import { ago, duration, groups, names, percent, rate } from "./words.js";
 
 const FIRST_ROWS = 10, MAX_ROWS = 300;
-const COLUMNS = [["Caller"], ["Calls"], ["A second", "number"], ["Failed", "number"], ["Last call", "number"], ["Avoids", "avoids"]];
+const COLUMNS = [["Caller"], ["Called service"], ["Calls a second", "number wide"], ["Failed", "number"], ["4xx", "number"],
+  ["Typical time", "number wide"], ["Open calls", "number wide"], ["Avoided instances", "avoids"]];
 
-const levelOf = row => isFailing(row) ? "bad" : row.avoided.length > 0 || usesFallback(row) ? "warn" : row.callsPerSecond > 0 ? "ok" : "off";
+const isAlarm = ({ level }) => level === "bad" || level === "warn";
+const levelOf = row => isAlarm(row) ? row.level : row.avoided.length > 0 || row.fallbackFor && row.callsPerSecond > 0 ? "warn"
+  : row.callsPerSecond > 0 || row.detail.open > 0 ? "ok" : "off";
 
 /* The rows with trouble and the busiest ones. Further and idle rows are folded, unless there is a filter. */
 export function showCalls({ now, calls }, isFiltered, matches) {
-  const found = calls.rows.filter(row => matches([row.caller, row.service, row.protocol, row.fallbackFor,
-    ...row.avoided.flatMap(({ name, address, reason }) => [name, address, reason])].join(" ")));
+  const found = calls.rows.filter(row => matches([row.caller, row.service, row.protocol, row.fallbackFor, ...row.detail.names ?? [],
+    ...row.avoided.flatMap(({ name, address, reason }) => [name, address, reason])].join(" "), row.caller, row.service));
   const [bad, warn, ok, idle] = ["bad", "warn", "ok", "off"].map(level => found.filter(row => levelOf(row) === level));
   const active = [...bad, ...warn, ...ok], first = isFiltered ? [...active, ...idle] : active.slice(0, FIRST_ROWS);
   const folded = (id, rows, one, many) => !isFiltered && rows.length > 0
@@ -31,14 +34,18 @@ function table(rows, now) {
 }
 
 function tableRow(row, now) {
-  const { caller, members, answered, service, protocol, fallbackFor, callsPerSecond, failedShare, lastCall, avoided } = row;
+  const { caller, members, answered, service, protocol, fallbackFor, callsPerSecond, failedShare, lastCall, avoided, detail } = row;
   const note = text => text && el("span", "note", " " + text);
+  const cell = (kind, ...text) => el("td", "number" + (row.kind === kind && isAlarm(row) ? " " + row.level : ""), ...text);
   return el("tr", "",
-    el("td", "", el("i", "dot " + levelOf(row)), el("b", "", caller), note(answered + " of " + members + " answered")),
-    el("td", "", el("b", "", service), note([protocol === "grpc" && "gRPC", fallbackFor && "fallback for " + fallbackFor].filter(Boolean).join(", "))),
-    el("td", "number", callsPerSecond > 0 && callsPerSecond < 10 ? callsPerSecond.toFixed(1) : Math.round(callsPerSecond).toLocaleString("en")),
-    el("td", isFailing(row) ? "number bad" : "number", callsPerSecond > 0 ? percent(failedShare) : "–"),
-    el("td", "number", lastCall ? ago(now - Date.parse(lastCall)) : "–"),
+    el("td", "", el("i", "dot " + levelOf(row)), el("b", "", caller), note(answered < members && answered + " of " + members + " answered")),
+    el("td", "", el("b", "", service), note([protocol === "grpc" && "gRPC", fallbackFor && "fallback for " + fallbackFor,
+      ...detail.names ?? [], callsPerSecond === 0 && !detail.open && lastCall && "last call " + ago(now - Date.parse(lastCall))].filter(Boolean).join(", "))),
+    el("td", "number", rate(callsPerSecond)),
+    cell("calls_fail", callsPerSecond > 0 && percent(failedShare)),
+    cell("calls_rejected", detail.rejectedPerSecond > 0 && percent(detail.rejectedPerSecond / callsPerSecond)),
+    cell("calls_slow", detail.typicalMillis > 0 && duration(detail.typicalMillis)),
+    cell("calls_hang", detail.open > 0 && String(detail.open), note(detail.oldestSeconds > 0 && "oldest\u00a0" + detail.oldestSeconds + "\u00a0s")),
     el("td", "avoids", ...avoided.map(({ name, reason, callers }) =>
       el("p", "", el("span", "mono", name), ": " + reason, note("for " + callers + (callers === 1 ? " caller" : " callers"))))));
 }

@@ -10,6 +10,13 @@ export function el(tag, className, ...children) {
   return node;
 }
 
+export function svg(tag, attributes, ...children) {
+  const node = document.createElementNS("http://www.w3.org/2000/svg", tag);
+  for (const [name, value] of Object.entries(attributes)) node.setAttribute(name, value);
+  node.append(...children.filter(Boolean));
+  return node;
+}
+
 /* An element that can be opened. Its content is created only while it is open. */
 export function details(id, className, isOpenAtFirst, summary, content) {
   const node = el("details", className, el("summary", "", ...summary));

@@ -2,13 +2,18 @@
 
 import { callersOf, showCalls } from "./calls.js";
 import { $, details, el, facts, fill, link } from "./elements.js";
-import { HOUR, REASONS, ago, duration, findings, groups, hasFailed, isPresent, sentence } from "./findings.js";
+import { showMap } from "./map.js";
+import { showSummary } from "./summary.js";
+import { ago, duration, groups, sentence } from "./words.js";
 
 const STATE = new URL("state", import.meta.url);
 const LOOK_EVERY = 500, TIMEOUT = 5_000, GRACE = 2_000;
-const FEW = 12, MAX_FOUND = 60;
+const FEW = 12, MAX_FOUND = 60, HOUR = 3_600_000;
+const REASONS = { silent: "no answer", refused: "its host refuses connections", withdrew: "it withdrew by itself" };
 
-let state = null, busy = false, answeredAt = 0;
+const isPresent = member => member.state === "alive" || member.state === "leaving";
+
+let state = null, busy = false, answeredAt = 0, selected = null;
 
 async function look() {
   if (document.hidden || busy || state?.refreshMillis > LOOK_EVERY && Date.now() - answeredAt < state.refreshMillis) return;
@@ -39,17 +44,18 @@ async function ask() {
 }
 
 /* Any field may be missing. Adds the instances, zone and host of each member, and how it sees the cluster. */
-function complete({ time, version, cluster = {}, views = [], roundTrips, news, expectedMembers, certificate, overloadedZones, imports = [], misspelled = [],
-  emergencyFile, calls: table, troubled = [], changes = [], refreshMillis = LOOK_EVERY }) {
-  const { self = {}, members = [], services = {}, avoided = [] } = cluster;
-  const history = [...changes, ...cluster.history ?? []].sort((a, b) => Date.parse(b.time) - Date.parse(a.time));
-  const calls = { rows: [], unanswered: [], partial: [], ...table };
-  /* An application that does not count its calls is missing from the table. */
-  const instances = withTrouble(services, troubled, calls.rows, calls.unanswered.includes(self.name) ? avoided : [], self);
+function complete({ time, version, cluster = {}, views = [], roundTrips, news, expectedMembers, certificate, imports = [],
+  calls: table, diagnosis: { findings, symptoms = [], instances: troubled = [] }, changes = [], memberChanges = [], refreshMillis = LOOK_EVERY }) {
+  const { self = {}, members = [], services = {} } = cluster;
+  const history = [...changes, ...memberChanges].sort((a, b) => Date.parse(b.time) - Date.parse(a.time));
+  const instances = withTrouble(services, troubled), calls = { rows: [], unanswered: [], partial: [], ...table };
+  const nameAt = new Map(instances.flatMap(({ name, avoidedBy }) => avoidedBy.map(({ address }) => [address, name])));
+  calls.rows = calls.rows.map((row, i) => ({ ...row, ...symptoms[i], detail: row.detail ?? {},
+    avoided: (row.avoided ?? []).map(one => ({ ...one, name: nameAt.get(one.address) })) }));
   const viewOf = new Map(views.map(view => [view.member, view])), instancesOf = new Map(members.map(member => [member.name, []]));
   const guests = []; // Eureka clients and imported instances, which are no members
   for (const instance of instances) {
-    if (instance.isForeign) continue;
+    if (instance.foreign) continue;
     if (instance.member === "") guests.push({ name: instance.id, zone: instance.zone ?? "", reportedBy: [], instances: [instance] });
     else instancesOf.get(instance.member)?.push(instance);
   }
@@ -64,43 +70,39 @@ function complete({ time, version, cluster = {}, views = [], roundTrips, news, e
   const others = present.filter(member => member.name !== self.name && member.view).map(member => member.view);
   const agreeing = others.filter(view => view.agrees).length + 1, now = time ? Date.parse(time) : Date.now();
   return { now, version, self, members, guests, present, history, views: others, agreeing, roundTrips, news, expectedMembers, certificate,
-    overloadedZones, imports, misspelled, emergencyFile, calls, instances, refreshMillis };
+    imports, calls, findings, services: withRoles(instances, calls.rows, findings), refreshMillis };
 }
 
-/* All instances, each with its name, its real state and who avoids it. A foreign one is known just to its callers. */
-function withTrouble(services, troubled, rows, avoidedHere, self) {
-  const byId = new Map(), byAddress = new Map(), place = (service, address) => service.toLowerCase() + " " + address.replace(/^\w+:\/\/|[[\]]/g, "");
+/* All instances, each with its name, its real state and who avoids it. */
+function withTrouble(services, troubled) {
+  const byId = new Map();
   for (const instance of [...Object.entries(services).flatMap(([service, list]) => list.map(one => ({ ...one, service }))), ...troubled]) {
-    const id = JSON.stringify([instance.service, instance.member, instance.id]);
-    byId.set(id, { ...byId.get(id), ...instance, name: instance.member || instance.id, avoidedBy: [] });
+    const id = JSON.stringify([instance.service, instance.member, instance.id]), { avoidedBy = [] } = instance;
+    const state = instance.state === "up" && avoidedBy.some(({ reason }) => reason !== "suspected") ? "avoided" : instance.state;
+    byId.set(id, { ...byId.get(id), ...instance, name: instance.member || instance.id, state, avoidedBy });
   }
-  const all = [...byId.values()];
-  for (const instance of all) if (instance.state !== "failed") byAddress.set(place(instance.service, instance.uri), instance);
-  const note = (service, caller, avoided) => {
-    const key = place(service, avoided.address);
-    if (!byAddress.has(key)) {
-      all.push({ service, name: avoided.address, state: "up", isForeign: true, avoidedBy: [] });
-      byAddress.set(key, all.at(-1));
-    }
-    const instance = byAddress.get(key);
-    avoided.name = instance.name;
-    if (avoided.reason === "suspected") return; // the members' states tell of that
-    if (instance.state === "up") instance.state = "avoided";
-    instance.avoidedBy.push({ caller, ...avoided });
-  };
-  for (const row of rows) for (const avoided of row.avoided) note(row.service, row.caller, avoided);
-  for (const avoided of avoidedHere.filter(({ service }) => !service.endsWith(" (fallback)"))) {
-    const service = avoided.service.replace(/ \(gRPC\)$/, "");
-    if (!byAddress.get(place(service, avoided.address))?.avoidedBy.length) note(service, self.name, avoided);
-  }
-  return all;
+  return [...byId.values()];
+}
+
+/* All services and callers, each with the role that the findings give it. */
+function withRoles(instances, rows, findings) {
+  const alarms = findings.filter(({ level }) => level === "bad" || level === "warn");
+  const named = [...instances.filter(({ state }) => state !== "failed"), ...alarms, ...rows, ...rows.map(row => ({ service: row.caller }))];
+  return groups(named.filter(({ service }) => service), ({ service }) => service.toLowerCase()).map(([name, list]) => {
+    const own = alarms.find(({ service }) => service === name), other = alarms.find(({ victims }) => victims?.includes(name));
+    return { name, instances: list.filter(({ state }) => state).length, level: (own ?? other)?.level ?? "ok", role: own ? "cause" : other && "affected" };
+  });
 }
 
 function show() {
   if (!state) return;
   const words = $("filter").value.toLowerCase().split(/\s+/).filter(Boolean);
-  const matches = text => words.every(word => text.toLowerCase().includes(word));
+  /* A service that is selected on the map does not match others whose names contain its own. */
+  const matches = (text, ...services) => selected && services.length > 0 ? services.includes(selected)
+    : words.every(word => text.toLowerCase().includes(word));
+  $("cluster").hidden = false;
   showSummary(state);
+  showMap(state, selected);
   showWarnings(state);
   showCalls(state, words.length > 0, matches);
   showMembers(state, words.length > 0, matches);
@@ -109,48 +111,18 @@ function show() {
   showImports(state);
   showHistory(state, matches);
   showNode(state);
-  $("cluster").hidden = false;
+}
+
+function select(event) {
+  const name = event.target.closest("[data-service]")?.dataset.service;
+  if (!name || event.type === "keydown" && event.key !== "Enter" && event.key !== " ") return;
+  event.preventDefault();
+  selected = name === selected ? null : name;
+  $("filter").value = selected ?? "";
+  show();
 }
 
 /* ---- the parts of the page ---- */
-
-function showSummary(state) {
-  const { self, members, guests, present, views, agreeing, expectedMembers } = state, failed = members.filter(hasFailed).length;
-  const found = findings(state);
-  if (found.length === 0) found.push(agreement(state));
-  /* Without the time, or a screen reader would read it every second. */
-  const news = found[0].title.replace(/(, the last one)? \d+ \w+ ago/, "");
-  document.title = news + " · Cluster";
-  fill("announcement", news);
-
-  fill("label", self.label);
-  fill("self", "As ", el("b", "mono", self.name ?? "this node"), " sees it",
-    self.encrypted === undefined ? "" : self.encrypted ? " · encrypted" : " · not encrypted");
-  fill("findings", ...found.map(finding));
-  const figure = (value, name, level) => el("div", "", el("dt", "", name), el("dd", level, String(value)));
-  const count = (values, name) => figure(values.size, values.size === 1 ? name : name + "s");
-  fill("figures",
-    expectedMembers && expectedMembers !== present.length
-      ? figure(present.length + (present.length < expectedMembers ? " of " : ", not ") + expectedMembers, "members", "warn") : count(new Set(present), "member"),
-    figure(failed, "failed", failed > 0 && "bad"),
-    views.length > 0 && figure(agreeing + " of " + present.length, "agree", agreeing < present.length && "warn"),
-    count(new Set([...members, ...guests].flatMap(member => member.instances.map(instance => instance.service))), "service"),
-    count(new Set(present.map(member => member.zone).filter(Boolean)), "zone"));
-}
-
-function finding({ level, title, cause, advice, further }) {
-  if (further) return details("further findings", "more", false, [title], () => el("div", "", ...further.map(finding)));
-  return el("div", "finding " + level, el("b", "", title),
-    cause && el("p", "", el("span", "", "Probable cause: "), cause), advice && el("p", "", el("span", "", "What to do: "), advice));
-}
-
-function agreement({ present, views, agreeing, calls }) {
-  if (calls.pending > calls.answered) return { level: "off", title: "Asking the members about their calls …" };
-  if (present.length < 2) return { level: "ok", title: "This node is the only member" };
-  if (views.length === 0) return { level: "ok", title: present.length + " members, and none failed within the last hour" };
-  if (agreeing === present.length) return { level: "ok", title: (agreeing === 2 ? "Both" : "All " + agreeing) + " members agree" };
-  return { level: "off", title: agreeing + " of " + present.length + " members agree" };
-}
 
 /* These name the cause of many problems: a different key, a blocked port, a wrong address. */
 function showWarnings({ now, self }) {
@@ -161,7 +133,7 @@ function showWarnings({ now, self }) {
 }
 
 const LEVELS = { up: "ok", alive: "ok", suspected: "warn", down: "warn", failed: "bad",
-  failing: "bad", unhealthy: "warn", avoided: "warn", withdrawn: "warn", out_of_service: "warn", not_ready: "warn" };
+  failing: "bad", unhealthy: "warn", avoided: "warn", well: "ok" };
 const ORDER = ["ok", "off", "warn", "bad"];
 const levelOf = status => LEVELS[status] ?? "off";
 const chip = (status, text) => el("span", "state " + levelOf(status), text + wordsFor(status));
@@ -184,7 +156,7 @@ function showMembers(state, isFiltered, matches) {
   const few = rows.length <= FEW, list = rows => el("div", few ? "rows few" : "rows", ...rows.map(row => memberRow(row, now, self)));
   if (isFiltered) {
     const found = rows.filter(({ member, service, zone, status }) =>
-      matches([member.name, member.address, service, zone, wordsFor(status), ...tags(member)].join(" ")));
+      matches([member.name, member.address, service, zone, wordsFor(status), ...tags(member)].join(" "), service.toLowerCase()));
     const rest = found.length > MAX_FOUND ? ", of which these are the first " + MAX_FOUND : "";
     fill("members", el("p", "note", found.length + " of " + rows.length + rest), list(found.slice(0, MAX_FOUND)));
     return;
@@ -203,7 +175,7 @@ function showMembers(state, isFiltered, matches) {
 function memberRow({ member, instance, service, zone, status }, now, self) {
   const { view } = member, since = Date.parse(member.since) > 0 && ago(now - Date.parse(member.since));
   const roundTrip = member.roundTripMillis && duration(member.roundTripMillis);
-  const note = member.name === self.name ? "this node" : hasFailed(member) ? since : roundTrip;
+  const note = member.name === self.name ? "this node" : member.state === "failed" ? since : roundTrip;
   return details(["member", service, member.name, instance.id].join(" "), "member", false, [
     el("i", "dot " + levelOf(status)), el("span", "mono", member.name), levelOf(status) !== "ok" && chip(status, ""),
     ...preferences(instance).map(text => el("span", "state off", text)),
@@ -255,7 +227,7 @@ function showViews({ present, views, agreeing, news }) {
   const unasked = present.length - 1 - views.length;
   const line = (level, text) => el("li", "", el("i", "dot " + level), el("span", "", text));
   fill("views",
-    line(agreeing === present.length ? "ok" : "off", present.length === 1 ? "This node is the only member" : agreeing + " of " + present.length + " members see this list"),
+    line(agreeing === views.length + 1 ? "ok" : "off", present.length === 1 ? "This node is the only member" : agreeing + " of " + present.length + " members see this list"),
     ...differing.map(([count, list]) => line("warn", sentence(list, "sees", "see") + " another list, of " + count + " members")),
     silent.length > 0 && line("off", sentence(silent, "did", "did") + " not answer"),
     unasked > 0 && line("off", unasked + " not asked: they joined just now or run Go, or the cluster is so large that a sample is asked"),
@@ -272,13 +244,10 @@ function showImports({ now, imports }) {
   }));
 }
 
-const CHANGES = [[/ failed(:|;|$)/, "bad"], [/ is suspected(:|$)/, "warn"], [/ (joined|recovered)(:|$)/, "ok"],
-  [/ its calls fail$/, "bad"], [/ (its health check fails|or not ready)$/, "warn"], [/ well again$/, "ok"]];
-
 function showHistory({ now, history }, matches) {
   const dayOf = time => DAY.format(new Date(time)), today = dayOf(now);
-  const changes = history.filter(change => matches(change.text)).map(({ time, text }) => {
-    const level = CHANGES.find(([pattern]) => pattern.test(text))?.[1] ?? "off", day = dayOf(time);
+  const changes = history.filter(change => matches(change.text)).map(({ time, text, kind }) => {
+    const level = levelOf(kind), day = dayOf(time);
     const when = (day === today ? "" : day + " ") + clock(time);
     const entry = el("li", "", el("time", "", when), el("i", "dot " + level), el("span", "", text));
     entry.id = "change " + time + " " + text;
@@ -308,6 +277,12 @@ const tags = member => Object.entries(member.tags ?? {}).map(([name, value]) => 
 
 document.addEventListener("visibilitychange", look);
 document.addEventListener("toggle", show, true);
-$("filter").addEventListener("input", show);
+$("filter").addEventListener("input", () => {
+  selected = null;
+  show();
+});
+$("map").addEventListener("click", select);
+$("map").addEventListener("keydown", select);
+addEventListener("resize", show);
 setInterval(look, LOOK_EVERY);
 look();

@@ -7,7 +7,6 @@ import io.gossip.discovery.Catalog;
 import io.gossip.serf.Member;
 import io.gossip.serf.internal.CallReport;
 import io.gossip.spring.boot.Members;
-import io.gossip.spring.boot.actuate.GossipEndpoint.ChangeDescriptor;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -79,7 +78,7 @@ class TroubledInstanceTest {
         announce("b1", "service", "billing", "port", "1");
 
         assertThat(instances.history().changes())
-                .extracting(ChangeDescriptor::text)
+                .extracting(InstanceHistory.Change::text)
                 .containsExactly(
                         "billing at 10.0.0.1:1 (b1) is in service and well again",
                         "billing at 10.0.0.1:1 (b1) is out of service or not ready",

@@ -172,7 +172,7 @@ class CallsOnThePageIT {
     }
 
     @Test
-    void callsToAServiceThatHasLostAllItsInstancesFailAndOtherNamesAreNotShown() {
+    void callsToAServiceThatHasLostAllItsInstancesFailAndOtherNamesShareARow() {
         DiscoveryClient discovery = shop.getBean(DiscoveryClient.class);
         plain.get(0).serf().setTags(Map.of("service", "mail", "port", port(billing.get(0))));
         eventually().until(() -> discovery.getInstances("mail").size() == 1);
@@ -185,7 +185,9 @@ class CallsOnThePageIT {
             call("from-a-request", "");
             assertThat(rowOf("mail").path("failedShare").asDouble(0)).isGreaterThan(0.4);
         });
-        assertThat(calls().toString()).doesNotContain("from-a-request", "/bill");
+        assertThat(calls().toString()).doesNotContain("/bill");
+        assertThat(rowOf("from-a-request").isMissingNode()).isTrue();
+        assertThat(rowOf("(unknown service)").at("/detail/names/0").asString()).isEqualTo("from-a-request");
     }
 
     @Test

@@ -14,8 +14,10 @@ import io.grpc.MethodDescriptor.MethodType;
 import io.grpc.Status;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.cloud.client.DefaultServiceInstance;
 import org.springframework.cloud.client.ServiceInstance;
@@ -64,6 +66,20 @@ class CallRecorderTest {
         assertThat(row.failuresPerSecond() / row.callsPerSecond()).isEqualTo(0.5);
     }
 
+    @ParameterizedTest
+    @CsvSource({"UNARY, 1", "SERVER_STREAMING, 0", "CLIENT_STREAMING, 0"})
+    void aSilentStreamIsNoOpenCall(MethodType type, long open) {
+        FakeChannel channel = new FakeChannel(billing, port -> ConnectivityState.READY);
+        channel.list(OWN, FALLBACK);
+        channel.method = FakeChannel.method(type);
+
+        FakeChannel.Attempt attempt = channel.call(new Metadata());
+
+        assertThat(Objects.requireNonNull(services.calls().get(0).detail()).open())
+                .isEqualTo(open);
+        attempt.tracer().streamClosed(Status.OK);
+    }
+
     @Test
     void callsToTheFallbackHaveARowOfTheirOwn() {
         FakeChannel channel = new FakeChannel(
@@ -89,13 +105,14 @@ class CallRecorderTest {
     }
 
     @Test
-    void namesThatNoInstanceHasEverHadShareOneRowThatDoesNotShowThem() {
-        for (String name : List.of("from-a-request", "misspelled")) {
+    void namesThatNoInstanceHasEverHadShareOneRowThatShowsTheFirstPlainOnes() {
+        for (String name : List.of("a?token=secret", "b", "c", "d", "e")) {
             services.grpc(name, () -> null).ended(name, Outcome.UNSENT);
         }
 
         Row row = services.report().get(0);
         assertThat(services.report()).extracting(Row::service).containsExactly("(unknown service)");
+        assertThat(Objects.requireNonNull(row.detail()).names()).containsExactly("b", "c", "d");
         assertThat(row.failuresPerSecond()).isGreaterThan(0.15).isEqualTo(row.callsPerSecond());
     }
 

@@ -2,24 +2,31 @@ package io.gossip.spring.boot.internal.calls;
 
 import io.gossip.serf.internal.CallReport;
 import io.gossip.serf.internal.CallReport.Avoidance;
+import io.gossip.serf.internal.CallReport.Detail;
 import io.gossip.serf.internal.CallReport.Row;
 import io.gossip.spring.boot.internal.AvoidedInstances.Avoided;
 import io.gossip.spring.boot.internal.Outcome;
+import java.lang.ref.ReferenceQueue;
+import java.lang.ref.WeakReference;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.EnumMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReferenceArray;
+import java.util.concurrent.atomic.DoubleAdder;
 import java.util.concurrent.atomic.LongAdder;
-import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Counts the attempts to call one service in each of the last seconds. Takes no lock, and needs no timer.
+ * Counts the attempts to call one service in each of the last seconds. Needs no timer, and readers take no lock.
  *
  * <p>The caller computes its own rates, so that one answer is enough. If the asker subtracted totals, a script would
  * have to ask twice, and the table of 1,000 members would take two minutes.
@@ -31,76 +38,178 @@ public final class CallCounter {
 
     private static final long SECOND = Duration.ofSeconds(1).toNanos();
 
-    /** Fewer calls without a result may be long polls. */
-    private static final int MIN_HANGING_CALLS = 3;
+    /** Fewer calls that are cancelled or turned away say nothing about the service. */
+    private static final int MIN_DROPPED_CALLS = 3;
+
+    /** A call is overdue after this time, unless answers are known to take longer. */
+    private static final double MIN_OVERDUE_MILLIS = 5_000;
+
+    /** A later answer is more likely the end of an outage than that of a long poll. */
+    private static final double MAX_LONGEST_MILLIS = 60_000;
+
+    /** What is usual comes from at least so many seconds with an answer, and from about an hour of them at most. */
+    private static final int MIN_USUAL_SECONDS = 5;
+
+    private static final int HOUR = 3_600;
 
     /** A caller changes its opinion of an instance only by calling it, so an idle one may be wrong by now. */
     private static final long MAX_IDLE_SECONDS_OF_AVOIDANCE = 60;
 
-    /** @param dropped the attempts that the caller has cancelled, or that the instance has turned away for a limit */
-    private record Second(long number, LongAdder begun, LongAdder served, LongAdder failed, LongAdder dropped) {
+    private static final class Second {
+        final long number;
+        final Map<Outcome, LongAdder> outcomes = new EnumMap<>(Outcome.class);
+        final LongAdder timed = new LongAdder();
+        final DoubleAdder logMillis = new DoubleAdder();
 
         Second(long number) {
-            this(number, new LongAdder(), new LongAdder(), new LongAdder(), new LongAdder());
+            this.number = number;
+            for (Outcome outcome : Outcome.values()) {
+                outcomes.put(outcome, new LongAdder());
+            }
+        }
+
+        LongAdder count(Outcome outcome) {
+            return Objects.requireNonNull(outcomes.get(outcome));
         }
     }
+
+    /** Some clients do not report a cancelled call. It ceases to be open when nothing refers to it any more. */
+    private static final class WaitingCall extends WeakReference<Object> {
+        final int id;
+        final long began;
+
+        WaitingCall(Object call, long began, ReferenceQueue<Object> unreported) {
+            super(call, unreported);
+            this.id = System.identityHashCode(call);
+            this.began = began;
+        }
+    }
+
+    private record Usual(double logMillis, int seconds) {}
+
+    private record Longest(double millis, long second) {}
 
     private final AtomicReferenceArray<@Nullable Second> seconds = new AtomicReferenceArray<>(SECONDS + 1);
     private final LongSupplier nanoTime;
     private final long start;
+    private final Map<Integer, WaitingCall> open = new ConcurrentHashMap<>();
+    private final ReferenceQueue<Object> unreported = new ReferenceQueue<>();
+
+    // Threads may overwrite each other's update of these estimates, which loses one sample.
+    private volatile Usual usual = new Usual(0, 0);
+    private volatile Longest longest = new Longest(0, 0);
 
     public CallCounter(LongSupplier nanoTime) {
         this.nanoTime = nanoTime;
         this.start = nanoTime.getAsLong();
     }
 
-    /** Counts an attempt that is sent to an instance. */
-    public void begin() {
-        currentSecond().begun.increment();
+    /** Notes that an attempt is sent to an instance. Any object may stand for it until it ends. */
+    public void begin(Object call) {
+        while (unreported.poll() instanceof WaitingCall lost) {
+            open.remove(lost.id, lost);
+        }
+        WaitingCall begun = new WaitingCall(call, now(), unreported);
+        open.put(begun.id, begun);
+        secondAt(begun.began);
     }
 
-    /** Counts an attempt that has ended. */
-    public void count(Outcome outcome) {
-        Second second = currentSecond();
-        LongAdder kind = switch (outcome) {
-            case SUCCEEDED, REJECTED -> second.served;
-            case FAILED, UNSENT -> second.failed;
-            case SHED, ABANDONED -> second.dropped;
-        };
-        kind.increment();
+    /** Notes that an attempt opens a stream, which may be silent for hours, and so is neither timed nor overdue. */
+    public void streams(Object call) {
+        open.remove(System.identityHashCode(call));
     }
 
-    private Second currentSecond() {
-        long number = (nanoTime.getAsLong() - start) / SECOND;
+    /** Notes that a successful answer has begun. Its body may take any time. */
+    public void answered(Object call) {
+        answered(call, now());
+    }
+
+    private void answered(Object call, long now) {
+        double millis = close(call, now);
+        if (millis > 0) {
+            Second second = secondAt(now);
+            second.logMillis.add(Math.log(millis));
+            second.timed.increment();
+            if (millis > longestMillis(second.number)) {
+                longest = new Longest(Math.min(millis, MAX_LONGEST_MILLIS), second.number);
+            }
+        }
+    }
+
+    /** Counts an attempt that has ended. One that is cancelled after an unusually long time has timed out. */
+    public void end(Object call, Outcome outcome) {
+        long now = now();
+        Outcome counted = outcome;
+        if (outcome == Outcome.SUCCEEDED) {
+            answered(call, now);
+        } else if (Detail.isSlow(close(call, now), usualMillis()) && outcome == Outcome.ABANDONED) {
+            counted = Outcome.FAILED;
+        }
+        secondAt(now).count(counted).increment();
+    }
+
+    /** Returns for how many milliseconds the attempt was open, or 0 if it was not. */
+    private double close(Object call, long now) {
+        WaitingCall closed = open.remove(System.identityHashCode(call));
+        return closed == null ? 0 : (now - closed.began) / 1e6;
+    }
+
+    private long now() {
+        return nanoTime.getAsLong() - start;
+    }
+
+    private Second secondAt(long now) {
+        long number = now / SECOND;
         int slot = (int) (number % seconds.length());
         Second second;
         while ((second = seconds.get(slot)) == null || second.number < number) {
-            seconds.compareAndSet(slot, second, new Second(number));
+            if (seconds.compareAndSet(slot, second, new Second(number)) && second != null && second.timed.sum() > 0) {
+                Usual known = usual;
+                int weight = Math.min(known.seconds + 1, HOUR);
+                double difference = second.logMillis.sum() / second.timed.sum() - known.logMillis;
+                usual = new Usual(known.logMillis + difference / weight, weight);
+            }
         }
         return second;
     }
 
+    private double usualMillis() {
+        Usual known = usual;
+        return known.seconds < MIN_USUAL_SECONDS ? 0 : Math.exp(known.logMillis);
+    }
+
+    /** Fades within two hours, so that long polls renew it in time, and a single late answer is forgotten. */
+    private double longestMillis(long second) {
+        Longest known = longest;
+        return known.millis * (1 - (second - known.second) / (2.0 * HOUR));
+    }
+
     /**
-     * The row of this service in the application's report. Some calls to a healthy service are cancelled, exceed a
-     * user's limit, or take long. They count as failed just if two thirds of all calls get no other result.
+     * The row of this service in the application's report. Some calls to a healthy service are cancelled or exceed a
+     * user's limit. They count as failed only if two thirds of all calls end that way.
      */
     public Row row(String service, boolean grpc, String fallbackFor, Collection<Avoided> avoided) {
-        long now = nanoTime.getAsLong() - start;
+        long now = now();
         long current = now / SECOND;
         List<Second> all = IntStream.range(0, seconds.length())
                 .mapToObj(seconds::get)
                 .filter(Objects::nonNull)
                 .toList();
-        long begun = sum(all, Second::begun, current - SECONDS, current);
-        long begunEarly = sum(all, Second::begun, current - SECONDS, current - SECONDS / 2);
-        long served = sum(all, Second::served, current - SECONDS, current);
-        long failed = sum(all, Second::failed, current - SECONDS, current);
-        long calls = served + failed + sum(all, Second::dropped, current - SECONDS, current);
-        if (begunEarly >= MIN_HANGING_CALLS && 3 * (served + failed) < begun) {
-            calls = Math.max(calls, begun);
-            failed = calls - served;
+        List<Second> recent = all.stream()
+                .filter(second -> second.number >= current - SECONDS)
+                .toList();
+        long unsent = sum(recent, Outcome.UNSENT);
+        long failed = unsent + sum(recent, Outcome.FAILED);
+        long rejected = sum(recent, Outcome.REJECTED);
+        long shed = sum(recent, Outcome.SHED);
+        long dropped = shed + sum(recent, Outcome.ABANDONED);
+        long calls = sum(recent, Outcome.SUCCEEDED) + rejected + failed + dropped;
+        if (dropped >= MIN_DROPPED_CALLS && 3 * dropped > 2 * calls) {
+            failed += dropped;
+        } else {
+            rejected += shed;
         }
-        long last = all.stream().mapToLong(Second::number).max().orElse(-1);
+        long last = all.stream().mapToLong(second -> second.number).max().orElse(-1);
         long idle = last < 0 ? -1 : Math.max(0, current - last);
         List<Avoidance> first = avoided.stream()
                 .sorted(Comparator.comparing(Avoided::address))
@@ -108,14 +217,27 @@ public final class CallCounter {
                 .map(one -> new Avoidance(one.address(), one.reason(), secondsSince(one.since())))
                 .toList();
         double window = SECONDS + (double) (now % SECOND) / SECOND;
-        return new Row(service, grpc, fallbackFor, calls / window, failed / window, idle, first);
+        Detail detail = detail(now, recent, unsent / window, rejected / window);
+        return new Row(service, grpc, fallbackFor, calls / window, failed / window, idle, first, detail);
     }
 
-    private static long sum(List<Second> seconds, Function<Second, LongAdder> kind, long first, long last) {
-        return seconds.stream()
-                .filter(second -> second.number >= first && second.number <= last)
-                .mapToLong(second -> kind.apply(second).sum())
-                .sum();
+    private Detail detail(long now, List<Second> recent, double unsent, double rejected) {
+        long[] ages = open.values().stream()
+                .filter(call -> !call.refersTo(null))
+                .mapToLong(call -> Math.max(0, now - call.began))
+                .toArray();
+        double limit = Math.max(MIN_OVERDUE_MILLIS, 1.25 * Math.max(longestMillis(now / SECOND), usualMillis()));
+        long overdue = Arrays.stream(ages).filter(age -> age / 1e6 > limit).count();
+        long oldest = Arrays.stream(ages).max().orElse(0) / SECOND;
+        long timed = recent.stream().mapToLong(second -> second.timed.sum()).sum();
+        double logs =
+                recent.stream().mapToDouble(second -> second.logMillis.sum()).sum();
+        double typical = timed == 0 ? 0 : Math.exp(logs / timed);
+        return new Detail(unsent, rejected, ages.length, overdue, oldest, typical, usualMillis(), List.of());
+    }
+
+    private static long sum(List<Second> seconds, Outcome outcome) {
+        return seconds.stream().mapToLong(second -> second.count(outcome).sum()).sum();
     }
 
     private static long secondsSince(Instant time) {

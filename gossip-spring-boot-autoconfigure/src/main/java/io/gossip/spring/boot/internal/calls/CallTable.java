@@ -3,6 +3,7 @@ package io.gossip.spring.boot.internal.calls;
 import io.gossip.discovery.ServiceTags;
 import io.gossip.serf.Member;
 import io.gossip.serf.internal.CallReport;
+import io.gossip.serf.internal.CallReport.Detail;
 import io.gossip.serf.internal.CallReport.Row;
 import java.time.Duration;
 import java.time.Instant;
@@ -13,6 +14,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
+import java.util.function.ToDoubleFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -45,7 +48,8 @@ public record CallTable(
             double callsPerSecond,
             double failedShare,
             @Nullable Instant lastCall,
-            List<AvoidedInstance> avoided) {}
+            List<AvoidedInstance> avoided,
+            @Nullable Detail detail) {}
 
     /** An instance that so many members of the calling service avoid for one reason. */
     public record AvoidedInstance(String address, String reason, int callers, Instant since) {
@@ -126,11 +130,15 @@ public record CallTable(
 
     private static final class Sum {
         private final Map<List<String>, AvoidedInstance> avoided = new HashMap<>();
+        private final List<Row> detailed = new ArrayList<>();
         private double calls;
         private double failures;
         private long lastSecond = Long.MIN_VALUE;
 
         void add(Row row, Instant time) {
+            if (row.detail() != null) {
+                detailed.add(row);
+            }
             calls += row.callsPerSecond();
             failures += row.failuresPerSecond();
             if (row.idleSeconds() >= 0) {
@@ -153,14 +161,58 @@ public record CallTable(
                     pair.service,
                     pair.grpc ? "grpc" : "http",
                     pair.fallbackFor.isEmpty() ? null : pair.fallbackFor,
-                    Math.round(calls * 100) / 100.0,
+                    round(calls),
                     calls == 0 ? 0 : Math.round(failures / calls * 10_000) / 10_000.0,
                     lastSecond == Long.MIN_VALUE ? null : Instant.ofEpochSecond(lastSecond),
                     avoided.values().stream()
                             .sorted(Comparator.comparingInt((AvoidedInstance one) -> -one.callers)
                                     .thenComparing(AvoidedInstance::address))
                             .limit(MAX_AVOIDED_IN_ROW)
+                            .toList(),
+                    detailed.isEmpty() ? null : detail());
+        }
+
+        /** Members of version 0.5.0 give no details, so their calls are taken to end like those of the others. */
+        private Detail detail() {
+            List<Detail> all = detailed.stream()
+                    .map(row -> Objects.requireNonNull(row.detail()))
+                    .toList();
+            double known = detailed.stream().mapToDouble(Row::callsPerSecond).sum();
+            double scale = known == 0 ? 0 : calls / known;
+            return new Detail(
+                    round(scale
+                            * all.stream().mapToDouble(Detail::unsentPerSecond).sum()),
+                    round(scale
+                            * all.stream()
+                                    .mapToDouble(Detail::rejectedPerSecond)
+                                    .sum()),
+                    all.stream().mapToLong(Detail::open).sum(),
+                    all.stream().mapToLong(Detail::overdue).sum(),
+                    all.stream().mapToLong(Detail::oldestSeconds).max().orElse(0),
+                    geometricMean(Detail::typicalMillis),
+                    geometricMean(Detail::usualMillis),
+                    all.stream()
+                            .flatMap(one -> one.names().stream())
+                            .distinct()
+                            .limit(CallReport.MAX_NAMES)
                             .toList());
+        }
+
+        private double geometricMean(ToDoubleFunction<Detail> duration) {
+            double logs = 0;
+            double weights = 0;
+            for (Row row : detailed) {
+                double millis = duration.applyAsDouble(Objects.requireNonNull(row.detail()));
+                if (millis > 0) {
+                    logs += row.callsPerSecond() * Math.log(millis);
+                    weights += row.callsPerSecond();
+                }
+            }
+            return weights == 0 ? 0 : round(Math.exp(logs / weights));
+        }
+
+        private static double round(double value) {
+            return Math.round(value * 100) / 100.0;
         }
     }
 }

@@ -129,6 +129,10 @@ public final class BalancedService {
         return detector;
     }
 
+    public CallCounter counter() {
+        return counter;
+    }
+
     public Zones zones() {
         return zones;
     }
@@ -260,7 +264,8 @@ public final class BalancedService {
      * must not speak against its owner.
      */
     public void started(ServiceInstance instance, Object call, boolean hasKey) {
-        counter.begin();
+        noteThatItExists();
+        counter.begin(call);
         if (!hasKey) {
             detector.started(InstanceAddress.of(instance), call);
         }
@@ -268,7 +273,7 @@ public final class BalancedService {
 
     /** Records that a call has ended, and logs a verdict even if this was the last call. */
     public void ended(Object call, Outcome outcome) {
-        counter.count(outcome);
+        counter.end(call, outcome);
         detector.ended(call, outcome);
         if (outcome != Outcome.SUCCEEDED) {
             refresh();
@@ -289,8 +294,8 @@ public final class BalancedService {
         if (name.fallback()) {
             return Stream.empty();
         }
-        String called = exists.isDone() ? name.called() : CalledServices.UNKNOWN;
-        CallReport.Row own = counter.row(called, name.grpc(), "", avoided());
+        CallReport.Row counted = counter.row(name.called(), name.grpc(), "", avoided());
+        CallReport.Row own = exists.isDone() ? counted : CalledServices.unknown(counted);
         if (failover == null) {
             return Stream.of(own);
         }

@@ -2,15 +2,18 @@ package io.gossip.spring.boot.internal.calls;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.withinPercentage;
+import static org.awaitility.Awaitility.await;
 
+import io.gossip.serf.internal.CallReport.Detail;
 import io.gossip.serf.internal.CallReport.Row;
 import io.gossip.spring.boot.internal.AvoidedInstances.Avoided;
 import io.gossip.spring.boot.internal.Outcome;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.IntStream;
-import org.jspecify.annotations.Nullable;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -25,7 +28,7 @@ class CallCounterTest {
     @ValueSource(doubles = {1.1, 7, 1_000})
     void theRateIsWithinATenthOfTheTrueOneAtAnyMoment(double perSecond) {
         for (int call = 0; call < 30 * perSecond; call++) {
-            counter.count(Outcome.SUCCEEDED);
+            counter.end(this, Outcome.SUCCEEDED);
             nanos += (long) (1e9 / perSecond);
             if (call > 11 * perSecond) {
                 assertThat(row().callsPerSecond()).isCloseTo(perSecond, withinPercentage(10));
@@ -36,47 +39,85 @@ class CallCounterTest {
     @ParameterizedTest
     @CsvSource({"SUCCEEDED, 0", "REJECTED, 0", "UNSENT, 1", "SHED, 0", "FAILED, 1", "ABANDONED, 0"})
     void aCallHasFailedIfTheServiceIsToBlame(Outcome outcome, double share) {
-        counter.count(outcome);
+        counter.end(this, outcome);
 
         assertThat(row().failuresPerSecond() / row().callsPerSecond()).isEqualTo(share);
     }
 
     @ParameterizedTest
-    @CsvSource({
-        "ABANDONED, 1, 0",
-        "ABANDONED, 5, 0",
-        "ABANDONED, 8, 0.8",
-        "SHED, 1, 0",
-        "SHED, 10, 1",
-        ", 2, 0",
-        ", 10, 1"
-    })
-    void callsThatAreCancelledOrTurnedAwayOrHangHaveFailedIfMostDo(@Nullable Outcome outcome, int ofTen, double share) {
+    @CsvSource({"ABANDONED, 1, 0", "ABANDONED, 5, 0", "ABANDONED, 8, 0.8", "SHED, 1, 0", "SHED, 10, 1"})
+    void callsThatAreCancelledOrTurnedAwayHaveFailedIfMostAre(Outcome outcome, int ofTen, double share) {
         for (int call = 0; call < 200; call++) {
-            counter.begin();
-            Outcome result = call % 10 < ofTen ? outcome : Outcome.SUCCEEDED;
-            if (result != null) {
-                counter.count(result);
-            }
+            call(0, call % 10 < ofTen ? outcome : Outcome.SUCCEEDED);
             nanos += Duration.ofMillis(100).toNanos();
         }
 
         assertThat(row().failuresPerSecond() / row().callsPerSecond()).isEqualTo(share);
     }
 
-    @ParameterizedTest
-    @CsvSource({"2, 8", "100, 4"})
-    void aFewLongCallsOrManyRecentOnesDoNotHang(int calls, int seconds) {
-        IntStream.range(0, calls).forEach(call -> counter.begin());
-        nanos += Duration.ofSeconds(seconds).toNanos();
-
+    @Test
+    void openCallsAreCountedForAsLongAsTheyWaitAndHaveNotFailed() {
+        List<Object> calls = Stream.generate(Object::new).limit(4).toList();
+        calls.forEach(counter::begin);
+        pass(4_000);
+        assertThat(detail()).returns(4L, Detail::open).returns(0L, Detail::overdue);
+        pass(600_000);
+        assertThat(detail()).returns(4L, Detail::overdue).returns(604L, Detail::oldestSeconds);
         assertThat(row().failuresPerSecond()).isZero();
+        counter.streams(calls.get(0));
+        counter.answered(calls.get(1));
+        counter.end(calls.get(2), Outcome.FAILED);
+        assertThat(detail().open()).isOne();
+        counter.end(calls.get(3), Outcome.SUCCEEDED);
+        assertThat(detail().open()).isZero();
+    }
+
+    @Test
+    void aCallWhoseEndIsNotReportedDoesNotStayOpen() {
+        counter.begin(new Object());
+        await().untilAsserted(() -> {
+            System.gc();
+            assertThat(detail().open()).isZero();
+        });
+    }
+
+    @Test
+    void aLongPollIsOverdueOnlyIfItTakesLongerThanEarlierOnes() {
+        call(30_000, Outcome.SUCCEEDED);
+        counter.begin(this);
+        pass(35_000);
+        assertThat(detail().overdue()).isZero();
+        pass(10_000);
+        assertThat(detail().overdue()).isOne();
+    }
+
+    @Test
+    void theUsualDurationOutlastsASlowHalfHour() {
+        IntStream.range(0, 40_000).forEach(any -> call(100, Outcome.SUCCEEDED));
+        IntStream.range(0, 600).forEach(any -> call(3_000, Outcome.SUCCEEDED));
+        assertThat(detail().typicalMillis()).isCloseTo(3_000, withinPercentage(1));
+        assertThat(detail().usualMillis()).isBetween(100.0, 200.0);
+    }
+
+    @Test
+    void aCallThatIsCancelledUnusuallyLateHasTimedOut() {
+        IntStream.range(0, 1_000).forEach(any -> call(20, Outcome.SUCCEEDED));
+        call(100, Outcome.ABANDONED);
+        assertThat(row().failuresPerSecond()).isZero();
+        call(1_000, Outcome.ABANDONED);
+        assertThat(row().failuresPerSecond()).isPositive();
+    }
+
+    @Test
+    void answersWith4xxAndCallsWithoutAnInstanceHaveTheirOwnRates() {
+        Stream.of(Outcome.values()).forEach(outcome -> call(0, outcome));
+        assertThat(detail()).returns(0.2, Detail::rejectedPerSecond).returns(0.1, Detail::unsentPerSecond);
     }
 
     @Test
     void anIdleCallerReportsNoAvoidedInstance() {
         List<Avoided> avoided = List.of(new Avoided("billing", "10.0.0.1:80", "failing", "", Instant.now()));
-        counter.count(Outcome.FAILED);
+        counter.end(this, Outcome.FAILED);
         nanos += Duration.ofSeconds(60).toNanos();
         assertThat(counter.row("billing", false, "", avoided).avoided()).hasSize(1);
 
@@ -87,19 +128,36 @@ class CallCounterTest {
     @Test
     void oldCallsLeaveTheRateButTheLastOneIsRemembered() {
         assertThat(row().idleSeconds()).isEqualTo(-1);
-        counter.count(Outcome.FAILED);
+        counter.end(this, Outcome.FAILED);
         nanos += Duration.ofHours(11).toNanos();
-        assertThat(row()).isEqualTo(new Row("billing", false, "", 0, 0, 11 * 3_600, List.of()));
+        assertThat(row()).returns(0.0, Row::callsPerSecond).returns(11 * 3_600L, Row::idleSeconds);
 
-        counter.count(Outcome.SUCCEEDED);
-        assertThat(row()).isEqualTo(new Row("billing", false, "", 0.1, 0, 0, List.of()));
+        counter.end(this, Outcome.SUCCEEDED);
+        assertThat(row())
+                .returns(0.1, Row::callsPerSecond)
+                .returns(0.0, Row::failuresPerSecond)
+                .returns(0L, Row::idleSeconds);
     }
 
     @Test
     void noCallOfAnyThreadIsLost() {
-        IntStream.range(0, 100_000).parallel().forEach(call -> counter.count(Outcome.SUCCEEDED));
+        IntStream.range(0, 100_000).parallel().forEach(call -> counter.end(this, Outcome.SUCCEEDED));
 
         assertThat(row().callsPerSecond()).isEqualTo(10_000);
+    }
+
+    private void call(int millis, Outcome outcome) {
+        counter.begin(this);
+        pass(millis);
+        counter.end(this, outcome);
+    }
+
+    private void pass(int millis) {
+        nanos += millis * 1_000_000L;
+    }
+
+    private Detail detail() {
+        return Objects.requireNonNull(row().detail());
     }
 
     private Row row() {

@@ -1,0 +1,242 @@
+package io.gossip.spring.boot.actuate;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.gossip.internal.Problem;
+import io.gossip.internal.Problem.Kind;
+import io.gossip.serf.Cause.Reason;
+import io.gossip.serf.MemberView;
+import io.gossip.serf.internal.CallReport;
+import io.gossip.serf.internal.CallReport.Avoidance;
+import io.gossip.serf.internal.CallReport.Detail;
+import io.gossip.serf.internal.CallReport.Row;
+import io.gossip.spring.boot.internal.calls.CalledServices;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
+
+class DiagnosisTest {
+
+    private final ClusterFacts cluster = new ClusterFacts();
+
+    @Test
+    void theEndOfAChainIsTheOnlyFindingAndListsItsVictims() {
+        service("gateway", failing("checkout", 30, 1));
+        service("checkout", failing("payments", 30, 1));
+        service("payments", failing("ledger", 90, 1));
+        service("ledger");
+        cluster.announce("checkout-1", Map.of("service", "checkout", "port", "99", "gossip-failing", "true"));
+
+        assertThat(titles()).containsExactly("bad ledger: 100 % of the calls from payments fail");
+        assertThat(first().victims()).containsExactly("payments", "checkout", "gateway");
+        assertThat(first().cause()).startsWith("ledger itself");
+    }
+
+    @Test
+    void aFewFailuresBehindAServiceDoNotExcuseAllOfItsOwn() {
+        service("shop", failing("billing", 100, 1));
+        service("billing", failing("mail", 1, 1));
+
+        assertThat(cluster.findings()).extracting(Finding::service).containsExactlyInAnyOrder("billing", "mail");
+    }
+
+    @Test
+    void inACycleTheServiceWithTheLargestShareOfFailuresIsNamed() {
+        service("a", failing("b", 10, 0.6));
+        service("b", failing("a", 10, 1));
+
+        assertThat(cluster.findings()).extracting(Finding::service).containsExactly("a");
+    }
+
+    @Test
+    void aServiceThatDoesNotReportItsCallsIsNamedWithThatReservation() {
+        service("shop", failing("go", 10, 1));
+        service("go");
+        cluster.reports.remove("go-1");
+
+        assertThat(first().cause()).contains("or a service behind it");
+    }
+
+    @Test
+    void aSickInstanceIsNotHiddenByAStrayFailureBehindIt() {
+        service("shop", failing("billing", 1, 0.1));
+        service("billing", failing("mail", 1, 0.1));
+        cluster.announce("billing-2", Map.of("service", "billing", "port", "99", "gossip-unhealthy", "true"));
+
+        assertThat(titles()).startsWith("warn billing: billing-2 fails its health check");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "20, 0, 0, 0, 0, 10, ok, well",
+        "500, 0.001, 0, 0, 0, 10, ok, well",
+        "500, 0.02, 0, 0, 0, 10, warn, calls_fail",
+        "0.5, 0.2, 0, 0, 0, 10, unsure, calls_fail",
+        "20, 0, 10, 0, 0, 10, ok, well",
+        "20, 0, 20, 0, 0, 0, bad, calls_rejected",
+        "0, 0, 0, 4, 12, 0, unsure, calls_hang",
+        "0, 0, 0, 8, 12, 0, bad, calls_hang",
+        "0, 0, 0, 1, 60, 0, bad, calls_hang",
+        "20, 0, 0, 1, 600, 10, ok, well",
+        "20, 0, 0, 0, 0, 3000, warn, calls_slow",
+        "0.1, 0, 0, 0, 0, 3000, ok, well"
+    })
+    void theCountsDecideTheHeadline(
+            double rate,
+            double failed,
+            double rejected,
+            int overdue,
+            int oldest,
+            double millis,
+            String level,
+            String kind) {
+        service(
+                "shop",
+                row("billing", rate, failed, new Detail(0, rejected, overdue, overdue, oldest, millis, 10, List.of())));
+        service("billing");
+
+        assertThat(first()).returns(level, Finding::level).returns(kind, Finding::kind);
+    }
+
+    @Test
+    void unsentCallsAreExplainedByTheListOfInstancesAndComeBeforeFailedMembers() {
+        service("shop", row("stock", 5, 1, new Detail(5, 0, 0, 0, 0, 0, 0, List.of())));
+        service("stock");
+        assertThat(first().kind()).isEqualTo("unreachable");
+
+        cluster.fail("stock-1", Reason.REFUSED, Duration.ofMinutes(5));
+        assertThat(cluster.findings()).extracting(Finding::kind).containsExactly("no_instance", "member_failed");
+        assertThat(first().cause()).isEqualTo("stock-1 failed.");
+    }
+
+    @Test
+    void unknownServicesAreNamed() {
+        service("shop", CalledServices.unknown(failing("stokc", 5, 1)));
+
+        assertThat(titles()).containsExactly("bad (unknown service): shop cannot find stokc");
+    }
+
+    @Test
+    void avoidedInstancesAndFallbacksAreNamedAlsoByOlderMembers() {
+        service("stock");
+        service(
+                "shop",
+                new Row("stock", false, "", 5, 0, 0, List.of(new Avoidance("10.0.0.1:1", "slow", 9))),
+                new Row("west", false, "billing", 5, 0, 0, List.of()));
+
+        assertThat(titles())
+                .containsExactly(
+                        "warn billing: the calls from shop go to its fallback west",
+                        "warn stock: stock-1 is slow or hangs");
+        assertThat(cluster.findings().get(1).cause()).isEqualTo("Calls from shop began to avoid it 9 s ago.");
+    }
+
+    @Test
+    void anInstanceThatStaysUnreadyBecomesAWarningButAJobDoesNot() {
+        service("shop");
+        assertThat(first().level()).isEqualTo("ok");
+        cluster.announce("shop-1", Map.of("port", "1"));
+        cluster.announce("job-1", Map.of());
+        Stream.of("shop", "job")
+                .forEach(name -> cluster.reports.put(name + "-1", new CallReport(name, false, 0, List.of())));
+        assertThat(cluster.findings()).extracting(Finding::level).containsExactly("ok", "note", "note");
+
+        cluster.now = cluster.now.plusSeconds(3_600);
+        assertThat(titles()).containsExactly("warn shop: shop-1 is not ready", "note job: job-1 is not ready");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"SEEDS_UNRESOLVED, DNS", "SEEDS_SILENT, can be reached", "SEEDS_REJECT, different key"})
+    void theCauseOfIsolationComesFromItsKindAndNotFromItsText(Kind kind, String cause) {
+        cluster.isolated = "keycloak.certificate.label: 100%s";
+        warn(kind, "", 30);
+
+        assertThat(titles()).containsExactly("bad This node is alone: " + cluster.isolated);
+        assertThat(first().cause()).contains(cause);
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void eachKindOfWarningHasAFinding(Kind kind) {
+        service("shop");
+        warn(kind, "shop-1", 0);
+
+        assertThat(cluster.findings())
+                .filteredOn(one -> one.kind().equals(Words.lower(kind)))
+                .singleElement()
+                .matches(one -> !one.title().isEmpty());
+    }
+
+    @Test
+    void aLaterWarningHidesNeitherAMergeNorThatUdpIsBlockedAndOneAboutAMemberEndsWithIt() {
+        service("shop");
+        warn(Kind.SELF_EXPLANATORY, "", 1);
+        warn(Kind.NO_TCP, "gone", 2);
+        warn(Kind.NO_UDP, "shop-1", 5);
+        warn(Kind.MERGE, "", 30);
+
+        assertThat(cluster.findings()).extracting(Finding::kind).containsExactly("merge", "self_explanatory", "no_udp");
+    }
+
+    @Test
+    void whatIsNormalWhileChangesSpreadMustLast() {
+        service("a");
+        service("b");
+        cluster.expectedMembers = 3;
+        cluster.views.add(new MemberView("a-1", true, false, 1, 2, Optional.empty()));
+        cluster.views.add(new MemberView("b-1", false, false, 0, 0, Optional.empty()));
+        assertThat(first().level()).isEqualTo("ok");
+
+        cluster.now = cluster.now.plusSeconds(10);
+        assertThat(cluster.findings())
+                .extracting(Finding::kind)
+                .containsExactly("too_few_members", "disagreement", "no_udp", "health_score");
+    }
+
+    @Test
+    void failedMembersAreExplainedByWhoReportedThemAndByWhatTheyShare() {
+        Stream.of("a1", "a2", "b1", "b2", "b3")
+                .forEach(name -> cluster.announce(name, Map.of("zone", name.substring(0, 1))));
+        cluster.fail("a1", Reason.SILENT, Duration.ZERO, "b1");
+        assertThat(first().cause()).startsWith("The network between b1 and a1");
+
+        cluster.fail("a2", Reason.SILENT, Duration.ZERO, "b2");
+        assertThat(first().cause()).startsWith("That zone: all members in a ");
+
+        cluster.now = cluster.now.plusSeconds(3_600);
+        assertThat(first().level()).isEqualTo("ok");
+    }
+
+    private void warn(Kind kind, String member, int minutesAgo) {
+        cluster.problems.add(new Problem(kind, member, cluster.now.minusSeconds(60L * minutesAgo), "Problem. Remedy"));
+    }
+
+    private void service(String name, Row... rows) {
+        cluster.announce(name + "-1", Map.of("service", name, "port", String.valueOf(cluster.members.size() + 1)));
+        cluster.reports.put(name + "-1", new CallReport(name, true, rows.length, List.of(rows)));
+    }
+
+    private static Row failing(String service, double rate, double share) {
+        return row(service, rate, share, new Detail(0, 0, 0, 0, 0, 0, 0, List.of()));
+    }
+
+    private static Row row(String service, double rate, double failed, Detail detail) {
+        return new Row(service, false, "", rate, rate * failed, 0, List.of(), detail);
+    }
+
+    private Finding first() {
+        return cluster.findings().get(0);
+    }
+
+    private List<String> titles() {
+        return cluster.findings().stream()
+                .map(one -> one.level() + " " + one.title().replace('\u00a0', ' '))
+                .toList();
+    }
+}
