@@ -2,6 +2,7 @@ package io.gossip.applications.agent;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.assertj.core.api.Assertions.within;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
@@ -12,21 +13,35 @@ import java.io.IOException;
 import java.net.URI;
 import java.net.URLEncoder;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.DoubleConsumer;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.boot.web.server.context.WebServerApplicationContext;
 import org.springframework.cloud.client.discovery.DiscoveryClient;
 import org.springframework.cloud.client.loadbalancer.LoadBalanced;
+import org.springframework.cloud.openfeign.FeignClientBuilder;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
+import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.client.RestClient;
+import org.springframework.web.client.RestTemplate;
+import org.springframework.web.client.support.RestClientAdapter;
+import org.springframework.web.reactive.function.client.WebClient;
+import org.springframework.web.service.annotation.GetExchange;
+import org.springframework.web.service.invoker.HttpServiceProxyFactory;
 import org.springframework.web.servlet.function.RouterFunction;
 import org.springframework.web.servlet.function.RouterFunctions;
 import org.springframework.web.servlet.function.ServerResponse;
@@ -38,8 +53,32 @@ class DashboardIT {
 
     private static final Path DASHBOARD = Path.of("..", "..", "monitoring", "grafana-dashboard.json");
 
+    interface Billing {
+        @GetMapping("/flaky")
+        @GetExchange("/flaky")
+        void flaky();
+    }
+
+    @EnableAutoConfiguration
+    static class Gateway {}
+
     @EnableAutoConfiguration
     static class Service {
+
+        @Bean
+        @LoadBalanced
+        @SuppressWarnings("removal") // Applications still use it.
+        RestTemplate balancedTemplate(ObservationRegistry observations) {
+            RestTemplate template = new RestTemplate();
+            template.setObservationRegistry(observations);
+            return template;
+        }
+
+        @Bean
+        @LoadBalanced
+        WebClient.Builder balancedWebClient(ObservationRegistry observations) {
+            return WebClient.builder().observationRegistry(observations);
+        }
 
         @Bean
         @LoadBalanced
@@ -95,15 +134,92 @@ class DashboardIT {
         }
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "template, billing",
+        "webclient, billing",
+        "interface, billing",
+        "feign, Billing",
+        "webflux, billing",
+        "webmvc, 127.0.0.1"
+    })
+    void eachOtherClientHasACalleeAndItsFailures(String client, String callee, @TempDir Path folder)
+            throws IOException {
+        assumeTrue(Programs.isInstalled("prometheus"), "needs prometheus");
+        try (Programs programs = new Programs(folder);
+                ConfigurableApplicationContext billing = start("billing", "");
+                ConfigurableApplicationContext caller = start(
+                        client,
+                        billing.getBean(GossipNode.class).advertisedAddress().toString())) {
+            Runnable call = callWith(client, caller);
+            String prometheus = startPrometheus(programs, caller);
+            String row = client + " > " + callee;
+            DoubleConsumer awaitShare =
+                    share -> await().atMost(Programs.TIMEOUT).untilAsserted(() -> {
+                        for (int i = 0; i < 4; i++) {
+                            var unused = catchThrowable(call::run);
+                        }
+                        assertThat(query(prometheus, 0)).containsOnlyKeys(row);
+                        assertThat(query(prometheus, 1).get(row)).isCloseTo(share, within(0.025));
+                    });
+
+            awaitShare.accept(0.25);
+            ((WebServerApplicationContext) billing).getWebServer().stop();
+            awaitShare.accept(1);
+        }
+    }
+
+    @SuppressWarnings("removal") // Applications still use RestTemplate.
+    private static Runnable callWith(String client, ConfigurableApplicationContext caller) {
+        String url = "http://billing/flaky";
+        return switch (client) {
+            case "template" -> () -> caller.getBean(RestTemplate.class).getForEntity(url, Void.class);
+            case "webclient" ->
+                () -> caller.getBean(WebClient.Builder.class)
+                        .build()
+                        .get()
+                        .uri(url)
+                        .retrieve()
+                        .toBodilessEntity()
+                        .block();
+            case "interface" -> {
+                RestClient rest = caller.getBean(RestClient.Builder.class)
+                        .baseUrl("http://billing")
+                        .build();
+                yield HttpServiceProxyFactory.builderFor(RestClientAdapter.create(rest))
+                        .build()
+                        .createClient(Billing.class)::flaky;
+            }
+            case "feign" ->
+                new FeignClientBuilder(caller).forType(Billing.class, "billing").build()::flaky;
+            default -> {
+                RestClient user = RestClient.create(
+                        "http://127.0.0.1:" + caller.getEnvironment().getProperty("local.server.port"));
+                yield () -> user.get().uri("/flaky").retrieve().toBodilessEntity();
+            }
+        };
+    }
+
+    /** The applications "webflux" and "webmvc" are gateways. */
     private static ConfigurableApplicationContext start(String name, String seed) {
-        return SpringApplication.run(
-                Service.class,
+        boolean isGateway = name.equals("webflux") || name.equals("webmvc");
+        List<String> arguments = new ArrayList<>(List.of(
                 "--spring.application.name=" + name,
+                "--spring.main.web-application-type=" + (name.equals("webflux") ? "reactive" : "servlet"),
                 "--server.port=0",
                 "--gossip.bind-address=127.0.0.1",
                 "--gossip.bind-port=0",
                 "--gossip.seeds=" + seed,
-                "--management.endpoints.web.exposure.include=prometheus,gossiptargets");
+                "--management.endpoints.web.exposure.include=prometheus,gossiptargets"));
+        if (isGateway) {
+            Stream.of(
+                            "enabled=true",
+                            "routes[0].id=route",
+                            "routes[0].uri=lb://billing",
+                            "routes[0].predicates[0]=Path=/flaky")
+                    .forEach(property -> arguments.add("--spring.cloud.gateway.server." + name + "." + property));
+        }
+        return SpringApplication.run(isGateway ? Gateway.class : Service.class, arguments.toArray(String[]::new));
     }
 
     private static Runnable call(ConfigurableApplicationContext caller, String url) {
