@@ -102,7 +102,8 @@ public final class GossipEndpointAutoConfiguration {
                         zones.getIfAvailable(() -> List::of),
                         emergency,
                         misspelled.getIfAvailable(() -> List::of).find()),
-                path.substring(path.lastIndexOf('/') + 1));
+                path,
+                environment.getProperty("management.endpoints.web.path-mapping.gossip", "gossip"));
     }
 
     @Bean

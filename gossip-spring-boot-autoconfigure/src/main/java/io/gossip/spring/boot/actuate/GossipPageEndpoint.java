@@ -13,6 +13,7 @@ import org.springframework.boot.actuate.endpoint.web.WebEndpointResponse;
 import org.springframework.boot.actuate.endpoint.web.annotation.WebEndpoint;
 import org.springframework.core.io.ClassPathResource;
 import org.springframework.util.MimeType;
+import org.springframework.util.StringUtils;
 
 /**
  * The actuator endpoint {@code gossippage}: a web page that shows operators the cluster. All its links are relative, so it works under any
@@ -36,6 +37,8 @@ final class GossipPageEndpoint {
             SCRIPT,
             "map.js",
             SCRIPT,
+            "commands.js",
+            SCRIPT,
             "words.js",
             SCRIPT,
             "elements.js",
@@ -43,22 +46,26 @@ final class GossipPageEndpoint {
 
     private final PageState state;
     private final String path;
+    private final String operations;
 
     /**
      * Creates the endpoint.
      *
      * @param state what the page shows
-     * @param path the last part of the path at which the page is served
+     * @param path where the page is served, below the base path of the actuator
+     * @param operations the same for the endpoint {@code gossip}
      */
-    GossipPageEndpoint(PageState state, String path) {
+    GossipPageEndpoint(PageState state, String path, String operations) {
         this.state = state;
-        this.path = path;
+        this.path = path.substring(path.lastIndexOf('/') + 1);
+        int depth = StringUtils.countOccurrencesOf(StringUtils.trimLeadingCharacter(path, '/'), "/");
+        this.operations = "../".repeat(depth) + StringUtils.trimLeadingCharacter(operations, '/');
     }
 
     /** The page. */
     @ReadOperation(produces = "text/html")
     public WebEndpointResponse<Object> page() throws IOException {
-        return response(read(PAGE).replace("gossippage/", path + "/"), "text/html");
+        return response(read(PAGE).replace("gossippage/", path + "/").replace("{operations}", operations), "text/html");
     }
 
     /** A file of the page, its data as {@code state}, or the part for scripts as {@code calls}; else null. */

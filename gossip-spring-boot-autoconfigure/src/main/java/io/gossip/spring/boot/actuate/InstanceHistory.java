@@ -14,7 +14,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Records when instances begin and cease to fail, to be unhealthy or to withhold their service. */
+/** Records when instances change their weight, and begin or cease to fail, to be unhealthy or to be withdrawn. */
 final class InstanceHistory {
 
     static final int MAX_CHANGES = 300;
@@ -60,15 +60,27 @@ final class InstanceHistory {
         if (now == (before == null ? Condition.WELL : before)) {
             return;
         }
-        String text = Printable.of(instance.service()) + " at " + Address.text(instance.host(), instance.port()) + " ("
-                + Printable.of(instance.member().isEmpty() ? instance.instanceId() : instance.member()) + ") "
-                + now.text;
-        changes.addFirst(new Change(Instant.now(), instance.member(), text, Words.lower(now)));
-        if (changes.size() > MAX_CHANGES) {
-            changes.removeLast();
-        }
+        add(instance, now.text, Words.lower(now));
         if (troubled.size() > MAX_TROUBLED) {
             troubled.remove(troubled.keySet().iterator().next());
+        }
+    }
+
+    synchronized void noteWeight(ServiceInstance before, ServiceInstance now) {
+        int from = SelfReport.of(before.metadata()).weight();
+        int to = SelfReport.of(now.metadata()).weight();
+        if (from != to) {
+            add(now, "changed its weight from " + from + " to " + to, "weight");
+        }
+    }
+
+    private void add(ServiceInstance instance, String what, String kind) {
+        String text = Printable.of(instance.service()) + " at " + Address.text(instance.host(), instance.port()) + " ("
+                + Printable.of(instance.member().isEmpty() ? instance.instanceId() : instance.member()) + ") "
+                + what;
+        changes.addFirst(new Change(Instant.now(), instance.member(), text, kind));
+        if (changes.size() > MAX_CHANGES) {
+            changes.removeLast();
         }
     }
 

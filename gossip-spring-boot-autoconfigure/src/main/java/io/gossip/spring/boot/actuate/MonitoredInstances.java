@@ -148,9 +148,12 @@ final class MonitoredInstances {
                 count(instance, -1);
                 candidates.add(new Missing(instance, State.UP, nanos));
             });
+            Map<List<Object>, ServiceInstance> before = new HashMap<>();
+            candidates.forEach(known -> before.put(identity(known.instance), known.instance));
             ofChangedServices(now, offered).forEach(instance -> {
                 count(instance, 1);
                 history.note(instance, Condition.of(instance));
+                history.noteWeight(before.getOrDefault(identity(instance), instance), instance);
             });
             // A successor has the address of an instance, or its id.
             candidates.removeIf(
@@ -202,6 +205,11 @@ final class MonitoredInstances {
 
     private static List<Object> address(ServiceInstance instance) {
         return List.of(instance.host(), instance.port());
+    }
+
+    /** Several members may give their instances the same id. */
+    private static List<Object> identity(ServiceInstance instance) {
+        return List.of(id(instance), instance.member());
     }
 
     private static List<Object> id(ServiceInstance instance) {

@@ -1,6 +1,7 @@
 /* Asks the node for the cluster twice a second, or less often if the cluster is large, and shows it. */
 
 import { callersOf, showCalls } from "./calls.js";
+import { statusCommand } from "./commands.js";
 import { $, details, el, facts, fill, link } from "./elements.js";
 import { showMap } from "./map.js";
 import { showSummary } from "./summary.js";
@@ -176,6 +177,7 @@ function memberRow({ member, instance, service, zone, status }, now, self) {
   const { view } = member, since = Date.parse(member.since) > 0 && ago(now - Date.parse(member.since));
   const roundTrip = member.roundTripMillis && duration(member.roundTripMillis);
   const note = member.name === self.name ? "this node" : member.state === "failed" ? since : roundTrip;
+  const takesOrders = member.state === "alive" && instance.id && member.instances.length === 1;
   return details(["member", service, member.name, instance.id].join(" "), "member", false, [
     el("i", "dot " + levelOf(status)), el("span", "mono", member.name), levelOf(status) !== "ok" && chip(status, ""),
     ...preferences(instance).map(text => el("span", "state off", text)),
@@ -190,7 +192,10 @@ function memberRow({ member, instance, service, zone, status }, now, self) {
     ["Health score", view?.answered && String(view.healthScore)],
     ["Versions", member.versions],
     ["Incarnation", member.incarnation !== undefined && String(member.incarnation)],
-    ["Tags", tags(member).map(tag => el("span", "chip", tag))])));
+    ["Tags", tags(member).map(tag => el("span", "chip", tag))],
+    ["Take out", takesOrders && statusCommand(member.name, "OUT_OF_SERVICE")],
+    ["Put back", takesOrders && [statusCommand(member.name, "UP"),
+      el("p", "note", "If this node allows no operations, use the address of a member that does.")]])));
 }
 
 /* Between members, or between zones if there are many members. Large clusters only have the times from this node. */

@@ -87,6 +87,23 @@ class TroubledInstanceTest {
     }
 
     @Test
+    void theHistoryHasEachChangeOfWeightAlsoOneWhileTheInstanceWasOutOfService() {
+        announce("b1", "service", "billing", "port", "1", "weight", "5");
+        announce("b1", "service", "billing", "port", "1", "weight", "0");
+        announce("b2", "service", "billing", "port", "2");
+        announce("b1", "port", "1");
+        announce("b1", "service", "billing", "port", "1", "weight", "7");
+
+        assertThat(instances.history().changes())
+                .extracting(InstanceHistory.Change::text)
+                .containsExactly(
+                        "billing at 10.0.0.1:1 (b1) changed its weight from 0 to 7",
+                        "billing at 10.0.0.1:1 (b1) is in service and well again",
+                        "billing at 10.0.0.1:1 (b1) is out of service or not ready",
+                        "billing at 10.0.0.1:1 (b1) changed its weight from 5 to 0");
+    }
+
+    @Test
     void theHistoryIsLimited() {
         for (int change = 0; change < 2 * InstanceHistory.MAX_CHANGES; change++) {
             announce("b1", "service", "billing", "port", "1", "gossip-failing", String.valueOf(change % 2 == 0));
