@@ -164,6 +164,10 @@ class DashboardIT {
                     });
 
             awaitShare.accept(0.25);
+            if (client.equals("feign")) {
+                // This version of feign-micrometer records no call that ends in an IOException.
+                billing.getBean(GossipNode.class).close();
+            }
             ((WebServerApplicationContext) billing).getWebServer().stop();
             awaitShare.accept(1);
         }
