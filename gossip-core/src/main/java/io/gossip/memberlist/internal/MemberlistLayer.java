@@ -1,5 +1,6 @@
 package io.gossip.memberlist.internal;
 
+import io.gossip.internal.Problem;
 import io.gossip.internal.ProcessWatch;
 import io.gossip.memberlist.BroadcastQueue;
 import io.gossip.memberlist.CompositeDelegate;
@@ -77,5 +78,5 @@ public interface MemberlistLayer {
     void detachMetrics();
 
     /** Logs a warning, and lists it for operators in place of an earlier one with the same format. */
-    void warn(Logger log, String format, Object... arguments);
+    void warn(Problem.Kind kind, Logger log, String format, Object... arguments);
 }

@@ -1,6 +1,7 @@
 package io.gossip.memberlist.internal;
 
 import io.gossip.internal.Capability;
+import io.gossip.internal.Problem;
 import io.gossip.internal.ProcessWatch;
 import io.gossip.memberlist.AdmissionConfig;
 import io.gossip.memberlist.BroadcastQueue;
@@ -371,8 +372,8 @@ public final class NodeParts implements Transport.Handler, MemberlistLayer {
     }
 
     @Override
-    public void warn(Logger log, String format, Object... arguments) {
-        warnings.warn(log, "", format, arguments);
+    public void warn(Problem.Kind kind, Logger log, String format, Object... arguments) {
+        warnings.warn(kind, log, "", format, arguments);
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.gossip.serf.internal.query;
 
+import io.gossip.internal.Problem;
 import io.gossip.memberlist.internal.MemberlistLayer;
 import io.gossip.runtime.EventLoop;
 import io.gossip.runtime.Printable;
@@ -103,6 +104,7 @@ public final class MergeDetector {
             logsFrom = loop.nanoTime() + WINDOW.toNanos();
             tellsFrom = logsFrom;
             memberlist.warn(
+                    Problem.Kind.MERGE,
                     log,
                     "Two clusters that did not know each other have merged: '{}' met the other one at {}. Calls can"
                             + " now cross between them. If they should stay apart, restart one of them with a label"

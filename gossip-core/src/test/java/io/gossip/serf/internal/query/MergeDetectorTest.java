@@ -2,6 +2,8 @@ package io.gossip.serf.internal.query;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gossip.internal.Problem;
+import io.gossip.internal.ProblemList;
 import io.gossip.memberlist.Warning;
 import io.gossip.serf.MemberStatus;
 import io.gossip.serf.Serf;
@@ -205,7 +207,9 @@ class MergeDetectorTest {
     }
 
     private boolean hasWarned(Serf node) {
-        return node.warnings().stream().anyMatch(warning -> warning.text().startsWith(MERGED));
+        return ProblemList.behind(node.warnings()).stream()
+                .anyMatch(warning ->
+                        warning.kind() == Problem.Kind.MERGE && warning.text().startsWith(MERGED));
     }
 
     private void pass(int seconds) {
