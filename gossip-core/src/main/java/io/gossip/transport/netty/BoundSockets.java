@@ -23,9 +23,6 @@ import java.net.InetSocketAddress;
  */
 record BoundSockets(Channel tcp, PacketSocket packets, InetSocketAddress address) {
 
-    /** How often to try again if a free TCP port is already in use for UDP. */
-    private static final int ATTEMPTS = 10;
-
     private static final int MIN_BUFFER_BYTES = 65_536;
     private static final int SEND_BUFFER_BYTES = 256 * 1024;
 
@@ -54,20 +51,23 @@ record BoundSockets(Channel tcp, PacketSocket packets, InetSocketAddress address
      * @throws BindFailedException if one of the two cannot be bound
      */
     static BoundSockets bind(InetSocketAddress wanted, Plan plan) {
-        for (int attempt = 1; ; attempt++) {
-            Channel tcp = bind(tcp(plan), plan, wanted, "TCP");
-            InetSocketAddress found =
-                    new InetSocketAddress(wanted.getAddress(), ((InetSocketAddress) tcp.localAddress()).getPort());
-            try {
-                PacketSocket udp = udp(plan);
-                bind(udp.channel, plan, found, "UDP");
-                return new BoundSockets(tcp, udp, found);
-            } catch (BindFailedException e) {
-                tcp.close().awaitUninterruptibly();
-                if (wanted.getPort() != 0 || attempt == ATTEMPTS) {
-                    throw e;
-                }
-            }
+        return wanted.getPort() == 0
+                ? FreePortSearch.bind(
+                        port -> bindBoth(port == 0 ? wanted : new InetSocketAddress(wanted.getAddress(), port), plan))
+                : bindBoth(wanted, plan);
+    }
+
+    private static BoundSockets bindBoth(InetSocketAddress wanted, Plan plan) {
+        Channel tcp = bind(tcp(plan), plan, wanted, "TCP");
+        InetSocketAddress found =
+                new InetSocketAddress(wanted.getAddress(), ((InetSocketAddress) tcp.localAddress()).getPort());
+        try {
+            PacketSocket udp = udp(plan);
+            bind(udp.channel, plan, found, "UDP");
+            return new BoundSockets(tcp, udp, found);
+        } catch (BindFailedException e) {
+            tcp.close().awaitUninterruptibly();
+            throw e;
         }
     }
 
