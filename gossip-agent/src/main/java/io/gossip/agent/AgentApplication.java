@@ -50,7 +50,10 @@ final class AgentApplication extends SpringApplication {
         setInitializers((List) factories.load(ApplicationContextInitializer.class));
         Choice choice = new Choice(factories);
         for (ApplicationListener<?> listener : factories.load(ApplicationListener.class)) {
-            addListeners(listener.getClass().getName().equals(PREINITIALIZER) ? choice.ifWhole(listener) : listener);
+            addListeners(
+                    listener.getClass().getName().equals(PREINITIALIZER)
+                            ? choice.ifWhole(listener)
+                            : LazyHostInfo.installIn(listener));
         }
         addListeners(new AgentDefaults(), choice);
         setDefaultProperties(GossipAgent.CONFIG_NAME);

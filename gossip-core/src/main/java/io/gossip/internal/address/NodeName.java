@@ -1,14 +1,6 @@
 package io.gossip.internal.address;
 
 import io.gossip.wire.Address;
-import java.io.IOException;
-import java.net.InetAddress;
-import java.net.UnknownHostException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Generates the name of a node that has none: {@code web3-10.0.0.7-7946}, or {@code web3-7946} if its address is 127.0.0.1.
@@ -21,13 +13,12 @@ import org.jspecify.annotations.Nullable;
  */
 public final class NodeName {
 
-    private static final Path LINUX_HOST_NAME = Path.of("/proc/sys/kernel/hostname");
     private static final int MAX_HOST_LENGTH = 100;
 
     private NodeName() {}
 
     public static String of(Address advertised) {
-        return of(hostName(), advertised);
+        return of(HostName.find(), advertised);
     }
 
     /** Contains only characters that every other member accepts. */
@@ -36,34 +27,5 @@ public final class NodeName {
         String start = host.substring(0, Math.min(host.length(), MAX_HOST_LENGTH));
         String name = start + (ip.equals("127.0.0.1") ? "" : "-" + ip) + "-" + advertised.port();
         return name.replaceAll("[^A-Za-z0-9.-]", "-");
-    }
-
-    /** Prefers sources that need no DNS request. */
-    private static String hostName() {
-        for (String variable : List.of("HOSTNAME", "COMPUTERNAME")) {
-            String name = System.getenv(variable);
-            if (name != null && !name.isBlank()) {
-                return name.strip();
-            }
-        }
-        String name = linuxHostName();
-        if (name != null) {
-            return name;
-        }
-        try {
-            return InetAddress.getLocalHost().getHostName();
-        } catch (UnknownHostException e) {
-            return "node";
-        }
-    }
-
-    private static @Nullable String linuxHostName() {
-        try {
-            String name =
-                    Files.readString(LINUX_HOST_NAME, StandardCharsets.US_ASCII).strip();
-            return name.isEmpty() ? null : name;
-        } catch (IOException e) {
-            return null;
-        }
     }
 }
