@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import com.sun.management.UnixOperatingSystemMXBean;
 import io.gossip.discovery.ServiceInstance;
 import io.gossip.memberlist.CompositeDelegate;
 import io.gossip.memberlist.JoinResult;
@@ -12,11 +13,9 @@ import io.gossip.runtime.ConfigurationException;
 import io.gossip.testing.Authority;
 import io.gossip.testing.RecordedLog;
 import io.gossip.wire.Bytes;
-import java.io.IOException;
+import java.lang.management.ManagementFactory;
 import java.net.InetAddress;
 import java.net.Socket;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,6 +25,8 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 
 /** Nodes with certificates as a user sets them, on real sockets. */
 class CertifiedNodeIT {
@@ -213,6 +214,7 @@ class CertifiedNodeIT {
     }
 
     @Test
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "there are no file descriptors to count")
     void thousandFailedHandshakesLeaveNothingBehind() throws Exception {
         GossipNode member = start("n1", AUTHORITY.issue("n1").credentials());
         refusal(OTHER.issue("stranger").credentials(), member);
@@ -254,10 +256,8 @@ class CertifiedNodeIT {
                 .count();
     }
 
-    private static long openFiles() throws IOException {
-        try (Stream<Path> files = Files.list(Path.of("/proc/self/fd"))) {
-            return files.count();
-        }
+    private static long openFiles() {
+        return ((UnixOperatingSystemMXBean) ManagementFactory.getOperatingSystemMXBean()).getOpenFileDescriptorCount();
     }
 
     private GossipNode start(String name, Credentials credentials, GossipNode... seeds) {

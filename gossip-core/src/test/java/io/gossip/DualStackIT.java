@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.gossip.memberlist.CompositeDelegate;
+import io.gossip.testing.ThisMachine;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,6 +27,7 @@ class DualStackIT {
     @ParameterizedTest
     @CsvSource({"0.0.0.0, 127.0.0.1", "0.0.0.0, ::1", "'::', 127.0.0.1", "'::', ::1"})
     void oneNodeServesBothKindsOfNodes(String wildcard, String announced) throws Exception {
+        ThisMachine.assumeAddress("::1");
         GossipMemberlist both = start(wildcard, announced);
         int port = both.localAddress().getPort();
         for (String only : new String[] {"127.0.0.1", "::1"}) {

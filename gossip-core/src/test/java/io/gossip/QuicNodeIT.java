@@ -10,6 +10,7 @@ import io.gossip.micrometer.MicrometerMetrics;
 import io.gossip.runtime.ConfigurationException;
 import io.gossip.testing.Authority;
 import io.gossip.testing.Hosts;
+import io.gossip.testing.ThisMachine;
 import io.gossip.testing.UdpRelay;
 import io.gossip.wire.Bytes;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -58,6 +59,7 @@ class QuicNodeIT {
     @ParameterizedTest
     @CsvSource({"127.0.0.1, ''", "::1, shop"})
     void nodesWithAndWithoutQuicFormOneCluster(String host, String label) {
+        ThisMachine.assumeAddress(host);
         MeterRegistry meters = new SimpleMeterRegistry();
         GossipNode first =
                 start(quic("n1").bind(host, 0).label(label).metrics(new MicrometerMetrics(meters, Tags.empty())));

@@ -17,6 +17,8 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -62,6 +64,9 @@ class ClusterFileTest {
             see(SELF, Members.of("shop-1", LEFT, SERVICE));
             assertThat(reader.readAllBytes()).isEqualTo(old);
         }
+        if (OS.WINDOWS.isCurrentOs()) { // it replaces no open file, so the next round must do that
+            writer.run();
+        }
         assertThat(file).content().doesNotContain("shop");
         assertThat(file.getParent().toFile().list()).containsExactly("cluster.json");
     }
@@ -78,6 +83,7 @@ class ClusterFileTest {
     }
 
     @Test
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "there are no POSIX permissions")
     void hasThePermissionsOfAnyNewFile() throws IOException {
         see(SELF);
 

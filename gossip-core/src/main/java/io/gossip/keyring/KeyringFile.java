@@ -91,7 +91,8 @@ public final class KeyringFile {
     }
 
     /**
-     * Replaces the keys. Only the owner can read the new file. If the path is a symbolic link, its target is replaced.
+     * Replaces the keys. Only the owner can read the new file, except on Windows, where it gets the access rights of
+     * its folder. If the path is a symbolic link, its target is replaced.
      *
      * @param keys the keys, the primary first
      * @throws IOException if the file cannot be replaced; the old one remains
@@ -118,6 +119,9 @@ public final class KeyringFile {
 
     /** Reports every problem with the file as an {@link IllegalArgumentException}, like the code that parses it. */
     private byte[] content() {
+        if (Files.isDirectory(path)) { // Windows would report that access is denied
+            throw new IllegalArgumentException("cannot be read (Is a directory)");
+        }
         try (InputStream in = Files.newInputStream(path)) {
             byte[] content = in.readNBytes(MAX_BYTES + 1);
             if (content.length > MAX_BYTES) {

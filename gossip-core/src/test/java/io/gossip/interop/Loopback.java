@@ -1,5 +1,6 @@
 package io.gossip.interop;
 
+import io.gossip.testing.ThisMachine;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -43,6 +44,7 @@ public final class Loopback {
 
     /** Each node gets a host of its own and all the same port, as protocol version 1 demands. */
     static Loopback onePort() {
+        ThisMachine.assumeAddress("127.0.0.2");
         return new Loopback(freePort());
     }
 

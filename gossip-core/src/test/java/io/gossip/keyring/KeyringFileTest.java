@@ -8,6 +8,7 @@ import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
 import io.gossip.runtime.ConfigurationException;
+import io.gossip.testing.ThisMachine;
 import io.gossip.wire.Bytes;
 import io.gossip.wire.Keyring;
 import java.io.File;
@@ -25,6 +26,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -83,6 +86,7 @@ class KeyringFileTest {
     }
 
     @Test
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "there are no POSIX permissions")
     void restrictsTheFileToItsOwner() throws IOException {
         content("[\"" + KEY_A + "\"]");
         Files.setPosixFilePermissions(path, PosixFilePermissions.fromString("rw-rw-rw-"));
@@ -106,7 +110,7 @@ class KeyringFileTest {
     void followsALink() throws IOException {
         Path link = directory.resolve("link");
         content("[\"" + KEY_A + "\"]");
-        Files.createSymbolicLink(link, path);
+        ThisMachine.symbolicLink(link, path);
         new KeyringFile(link).write(List.of(B));
         assertThat(link).isSymbolicLink();
         assertThat(file.read().keys()).containsExactly(B);
@@ -157,6 +161,7 @@ class KeyringFileTest {
     }
 
     @Test
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "there are no POSIX permissions")
     void reportsAFileThatItMayNotRead() throws IOException {
         content("[\"" + KEY_A + "\"]");
         Files.setPosixFilePermissions(path, PosixFilePermissions.fromString("---------"));
@@ -193,6 +198,7 @@ class KeyringFileTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"rw-r-----", "rw----r--", "rw-rw----", "rw-----w-"})
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "there are no POSIX permissions")
     void warnsIfOthersMayReadOrWriteIt(String permissions) throws IOException {
         content("[\"" + KEY_A + "\"]");
         Files.setPosixFilePermissions(path, PosixFilePermissions.fromString(permissions));
@@ -206,6 +212,7 @@ class KeyringFileTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"rw-------", "r--------"})
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "there are no POSIX permissions")
     void doesNotWarnIfOnlyTheOwnerHasAccess(String permissions) throws IOException {
         content("[\"" + KEY_A + "\"]");
         Files.setPosixFilePermissions(path, PosixFilePermissions.fromString(permissions));
@@ -225,7 +232,6 @@ class KeyringFileTest {
 
     private void content(String json) throws IOException {
         Files.writeString(path, json, UTF_8);
-        Files.setPosixFilePermissions(path, PosixFilePermissions.fromString("rw-------"));
     }
 
     private static URL url(URI uri) {

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.gossip.memberlist.SeedAddress;
 import io.gossip.runtime.ConfigurationException;
 import io.gossip.testing.RecordedLog;
+import io.gossip.testing.ThisMachine;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -239,13 +240,22 @@ class SnapshotFileTest {
 
     @Test
     void refusesAFileInUseHoweverItIsNamed() throws IOException {
-        Path link = Files.createSymbolicLink(folder.resolve("link"), path);
         Path detour = folder.resolve("..").resolve(folder.getFileName()).resolve(path.getFileName());
         try (SnapshotFile file = open()) {
             file.eventTime(1);
-            for (Path same : List.of(path, link, detour)) {
+            for (Path same : List.of(path, detour)) {
                 assertRefused(same, "'" + same + "', which another node uses");
             }
+        }
+        assertThat(saved()).isEqualTo("[] 0 1 0");
+    }
+
+    @Test
+    void refusesALinkToAFileInUse() throws IOException {
+        Path link = ThisMachine.symbolicLink(folder.resolve("link"), path);
+        try (SnapshotFile file = open()) {
+            file.eventTime(1);
+            assertRefused(link, "'" + link + "', which another node uses");
         }
         assertThat(saved()).isEqualTo("[] 0 1 0");
     }

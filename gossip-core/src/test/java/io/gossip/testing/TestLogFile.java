@@ -31,15 +31,21 @@ final class TestLogFile extends OutputStream {
     /** Continues in an empty file for this class. */
     synchronized void open(String className) {
         try {
-            if (file != null) {
-                file.close();
-            }
+            close();
             path = Files.createDirectories(directory).resolve(className + ".log");
             file = new RandomAccessFile(path.toFile(), "rw");
             file.setLength(0);
             length = 0;
         } catch (IOException e) {
             throw new UncheckedIOException(e);
+        }
+    }
+
+    @Override
+    public synchronized void close() throws IOException {
+        if (file != null) {
+            file.close();
+            file = null;
         }
     }
 

@@ -40,12 +40,12 @@ public final class TestLogListener implements TestExecutionListener {
     public TestLogListener() {
         this(
                 Boolean.getBoolean("test.log.quiet") && System.getProperty("surefire.test.class.path") != null,
-                Path.of("target", "test-logs"));
+                new TestLogFile(Path.of("target", "test-logs")));
     }
 
-    TestLogListener(boolean enabled, Path directory) {
+    TestLogListener(boolean enabled, TestLogFile log) {
         this.enabled = enabled;
-        this.log = new TestLogFile(directory);
+        this.log = log;
     }
 
     /** Not in the constructor, which also runs in Maven's own JVM. A test JVM may run several plans. */

@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass;
 
 import java.io.ByteArrayOutputStream;
+import java.io.IOException;
 import java.io.PrintStream;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
@@ -72,7 +74,7 @@ class TestLogListenerTest {
         ByteArrayOutputStream console = new ByteArrayOutputStream();
         System.setOut(new PrintStream(console, true, UTF_8));
         System.setErr(System.out);
-        try {
+        try (TestLogFile log = new TestLogFile(directory)) {
             LauncherFactory.create(LauncherConfig.builder()
                             .enableTestExecutionListenerAutoRegistration(false)
                             .build())
@@ -81,7 +83,9 @@ class TestLogListenerTest {
                                     .selectors(selectClass(example))
                                     .configurationParameter("junit.jupiter.conditions.deactivate", "*DisabledCondition")
                                     .build(),
-                            new TestLogListener(enabled, directory));
+                            new TestLogListener(enabled, log));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         } finally {
             System.setOut(out);
             System.setErr(err);

@@ -3,7 +3,6 @@ package io.gossip.agent.clusters;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
-import static org.assertj.core.api.Assumptions.assumeThat;
 
 import com.sun.net.httpserver.HttpHandler;
 import com.sun.net.httpserver.HttpsConfigurator;
@@ -15,6 +14,7 @@ import io.gossip.spring.boot.internal.export.ExportClient;
 import io.gossip.spring.boot.internal.export.Exporters;
 import io.gossip.testing.Authority;
 import io.gossip.testing.FreePorts;
+import io.gossip.testing.ThisMachine;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -110,7 +110,7 @@ class ExportClientIT {
 
     @Test
     void aRequestGoesToTheGivenAddressAndChecksTheNameOfItsUrl() throws Exception {
-        assumeThat(System.getProperty("os.name")).as("a system with 127.0.0.2").isEqualTo("Linux");
+        ThisMachine.assumeAddress("127.0.0.2");
         InetAddress second = InetAddress.getByAddress(new byte[] {127, 0, 0, 2});
         URI url = serve(second, exchange -> exchange.sendResponseHeaders(200, -1));
         URI misnamed = URI.create(url.toString().replace("localhost", "127.0.0.2"));

@@ -26,13 +26,17 @@ class LocalNodesIT {
     private static final Entry IPV6 = entry("::1", 1, true, -1);
 
     private final List<Process> processes = new ArrayList<>();
+    private final List<Runnable> removals = new ArrayList<>();
 
     @TempDir
     private Path parent;
 
     @AfterEach
-    void killAll() {
-        processes.forEach(Process::destroyForcibly);
+    void killAll() throws InterruptedException {
+        for (Process process : processes) {
+            process.destroyForcibly().waitFor();
+        }
+        removals.forEach(Runnable::run); // Windows deletes no folder with open files
     }
 
     @Test
@@ -42,7 +46,7 @@ class LocalNodesIT {
         Runnable first = nodes.add(OPEN);
         Runnable again = nodes.add(OPEN);
         Runnable second = new LocalNodes(parent).add(CLOSED);
-        nodes.add(IPV6);
+        removals.add(nodes.add(IPV6));
         assertThat(nodes.all()).containsExactlyInAnyOrder(OPEN, OPEN, CLOSED, IPV6);
         first.run();
         second.run();
@@ -65,7 +69,7 @@ class LocalNodesIT {
     @Test
     void ignoresUnrelatedFiles() throws Exception {
         LocalNodes nodes = new LocalNodes(parent);
-        nodes.add(OPEN);
+        removals.add(nodes.add(OPEN));
         Path folder = files().get(0).getParent();
         for (String name : List.of(
                 "127.0.0.1_7946_open.node",

@@ -43,7 +43,7 @@ class ExecutableJarIT {
 
         assertThat(output.exitCode()).as(output.err()).isZero();
         assertThat(output.err()).as("neither a log nor a progress bar").isEmpty();
-        assertThat(output.out()).startsWith("command         run, 20 nodes, seed 42\n");
+        assertThat(output.out().lines()).startsWith("command         run, 20 nodes, seed 42");
         assertThat(Files.readString(page)).contains("Chart.js v");
     }
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.simulator.faults.FaultForm;
 import io.gossip.simulator.faults.FaultParser;
+import io.gossip.testing.PrintedText;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -20,8 +21,8 @@ import picocli.CommandLine;
 
 class GossipSimulatorTest {
 
-    private final StringWriter out = new StringWriter();
-    private final StringWriter err = new StringWriter();
+    private final StringWriter out = new PrintedText();
+    private final StringWriter err = new PrintedText();
 
     @TempDir
     private Path directory;

@@ -8,6 +8,7 @@ import com.sun.net.httpserver.HttpServer;
 import io.gossip.simulator.cli.GossipSimulator;
 import io.gossip.simulator.scenario.NetworkConditions;
 import io.gossip.simulator.scenario.NodeSettings;
+import io.gossip.testing.PrintedText;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -167,7 +168,7 @@ class LiveClusterTest {
 
     @Test
     void aRunTakesTheValuesThatNoOtherOptionSetsAndPrintsNoPassword() {
-        StringWriter out = new StringWriter();
+        StringWriter out = new PrintedText();
         CommandLine line = GossipSimulator.commandLine();
         line.setOut(new PrintWriter(out, true));
 

@@ -3,6 +3,7 @@ package io.gossip.simulator.rumour;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.simulator.cli.GossipSimulator;
+import io.gossip.testing.PrintedText;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import org.junit.jupiter.api.Test;
@@ -11,8 +12,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class RumourCommandTest {
 
-    private final StringWriter out = new StringWriter();
-    private final StringWriter err = new StringWriter();
+    private final StringWriter out = new PrintedText();
+    private final StringWriter err = new PrintedText();
 
     @Test
     void tableForATerminalIsNarrowAndEndsWithTheCommand() {

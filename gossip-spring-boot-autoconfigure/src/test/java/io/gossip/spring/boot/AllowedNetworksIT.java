@@ -16,8 +16,11 @@ class AllowedNetworksIT {
     @Test
     void aNodeWithAnAddressElsewhereDoesNotBecomeAMember() {
         GossipNode inside = Gossip.builder().name("inside").bind("127.0.0.1", 0).start();
-        GossipNode outside =
-                Gossip.builder().name("outside").bind("127.0.0.2", 0).start();
+        GossipNode outside = Gossip.builder()
+                .name("outside")
+                .bind("127.0.0.1", 0)
+                .advertise("127.0.0.2", 0)
+                .start();
         try {
             new ApplicationContextRunner()
                     .withConfiguration(AutoConfigurations.of(GossipAutoConfiguration.class))
@@ -31,7 +34,7 @@ class AllowedNetworksIT {
                         Serf serf = context.getBean(Serf.class);
                         List<String> both = List.of(
                                 inside.advertisedAddress().toString(),
-                                outside.advertisedAddress().toString());
+                                "127.0.0.1:" + outside.localAddress().getPort());
 
                         assertThat(serf.join(both).join().contacted()).isEqualTo(2);
                         assertThat(serf.members()).extracting(Member::name).containsExactly("inside", "self");

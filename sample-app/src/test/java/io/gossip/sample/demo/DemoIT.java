@@ -14,6 +14,7 @@ import java.util.stream.Stream;
 import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 
@@ -99,8 +100,8 @@ class DemoIT {
     void inventoriesDoNotOutliveAKilledDemo() throws Exception {
         try (DemoProcess demo = DemoProcess.start()) {
             demo.url();
-            within(START).until(() -> demo.handle().descendants().count() == 3);
-            List<ProcessHandle> children = demo.handle().descendants().toList();
+            within(START).until(() -> demo.children().size() == 3);
+            List<ProcessHandle> children = demo.children();
 
             demo.kill();
 
@@ -169,10 +170,13 @@ class DemoIT {
         assertThat(caller.failures()).isEmpty();
         caller.close();
         assertThat(demo.output()).noneMatch(line -> line.contains(" WARN ") || line.contains(" ERROR "));
-        List<ProcessHandle> children = demo.handle().descendants().toList();
+        List<ProcessHandle> children = demo.children();
         assertThat(children).as("a storefront and an inventory").hasSize(2);
 
         demo.stop();
+        if (OS.WINDOWS.isCurrentOs()) { // the demo was killed, so it could not wait for them
+            within(NOTICE_A_FAILURE).until(() -> children.stream().noneMatch(ProcessHandle::isAlive));
+        }
 
         assertThat(children).noneMatch(ProcessHandle::isAlive);
         assertThat(demo.output()).as("no stack trace").noneMatch(line -> line.contains("\tat "));

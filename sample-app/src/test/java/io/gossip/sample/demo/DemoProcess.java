@@ -98,15 +98,18 @@ final class DemoProcess implements AutoCloseable {
                 .filter(member -> member.path("status").asString().equals(status));
     }
 
-    ProcessHandle handle() {
-        return process.toHandle();
+    /** The JVMs that the demo has started. On Windows, each may also have a process for its console. */
+    List<ProcessHandle> children() {
+        return process.descendants()
+                .filter(child -> !child.info().command().orElse("").endsWith("conhost.exe"))
+                .toList();
     }
 
     List<String> output() {
         return output;
     }
 
-    /** Like Ctrl-C. */
+    /** Like Ctrl-C, except on Windows, where Java can only kill a process. */
     int stop() throws InterruptedException {
         process.destroy();
         if (!process.waitFor(20, TimeUnit.SECONDS)) {

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.gossip.GossipNode;
 import io.gossip.testing.FreePorts;
+import io.gossip.testing.ThisMachine;
 import io.gossip.transport.AddressLookup;
 import java.net.InetSocketAddress;
 import java.net.URI;
@@ -18,8 +19,6 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledOnOs;
-import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.availability.AvailabilityChangeEvent;
@@ -29,7 +28,6 @@ import org.springframework.boot.health.application.ReadinessStateHealthIndicator
 import org.springframework.context.ConfigurableApplicationContext;
 
 /** A rollout without Kubernetes: each application has an address of its own, and the test plays the headless services. */
-@EnabledOnOs(value = OS.LINUX, disabledReason = "needs several loopback addresses")
 class ReadyMembersIT {
 
     private static final Duration SOON = Duration.ofSeconds(60);
@@ -91,6 +89,7 @@ class ReadyMembersIT {
 
     private ConfigurableApplicationContext start(String... arguments) {
         String address = "127.0.0." + (applications.size() + 1);
+        ThisMachine.assumeAddress(address);
         // Otherwise the running members would find it, and its wrong seed would not keep it from joining.
         if (!List.of(arguments).contains("--" + WRONG_SEED)) {
             all.add(address);

@@ -8,6 +8,7 @@ import io.gossip.discovery.ServiceCatalog;
 import io.gossip.discovery.ServiceInstance;
 import io.gossip.serf.Serf;
 import io.gossip.testing.FreePorts;
+import io.gossip.testing.ThisMachine;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -33,6 +34,7 @@ class RegistrationIT {
 
     @Test
     void announcedUrlsReachTheApplication() {
+        ThisMachine.assumeAddress("127.0.0.2");
         try (ConfigurableApplicationContext application = TestApplication.start(
                 "inventory",
                 FreePorts.first(),
@@ -63,6 +65,7 @@ class RegistrationIT {
 
     @Test
     void announcesAnActuatorThatUsesHttpBesideHttps(@TempDir Path directory) throws Exception {
+        ThisMachine.assumeAddress("127.0.0.2");
         Path keys = directory.resolve("keys.p12");
         makeKey(keys);
         try (ConfigurableApplicationContext application = TestApplication.start(

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.discovery.ServiceInstance;
 import io.gossip.spring.boot.LoggedWarnings;
+import io.gossip.testing.ThisMachine;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -309,7 +310,7 @@ class EmergencyFileTest {
             Path target = Files.write(path.resolveSibling(host), json(STOPPED.replace("10.0.0.7", host)));
             Files.setLastModifiedTime(target, FileTime.fromMillis(0));
             Files.move(
-                    Files.createSymbolicLink(path.resolveSibling("next"), target),
+                    ThisMachine.symbolicLink(path.resolveSibling("next"), target),
                     path,
                     StandardCopyOption.ATOMIC_MOVE);
             file.read();

@@ -2,6 +2,7 @@ package io.gossip.spring.boot.loadbalancer.retry;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import io.gossip.testing.FreePorts;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -48,9 +49,10 @@ final class Inventory implements AutoCloseable {
     /** Properties that configure the responding instance and four others that refuse connections. */
     List<String> mostlyDead() {
         List<String> properties = new ArrayList<>(properties());
+        int unused = FreePorts.first();
         for (int other = 2; other <= 4; other++) {
-            properties.add("spring.cloud.discovery.client.simple.instances.inventory[" + other + "].uri=http://127.0.0."
-                    + other + ":" + closed);
+            properties.add("spring.cloud.discovery.client.simple.instances.inventory[" + other
+                    + "].uri=http://127.0.0.1:" + (unused + other));
         }
         return properties;
     }
