@@ -1,4 +1,4 @@
-# Runs .ci/run, which every change must pass. docs/design/ci.md describes its steps.
+# Runs .ci/run, which every change must pass, and `mvn verify` on Windows and macOS. docs/design/ci.md describes the steps.
 name: CI
 
 on:
@@ -50,6 +50,35 @@ jobs:
         uses: actions/upload-artifact@v4
         with:
           name: test-reports
+          path: |
+            **/target/*-reports/
+            **/target/test-logs/
+
+  desktop:
+    strategy:
+      fail-fast: false
+      matrix:
+        system: [windows-latest, macos-latest]
+    runs-on: ${{ matrix.system }}
+    timeout-minutes: 45
+    steps:
+      - uses: actions/checkout@v4
+        with:
+          persist-credentials: false
+
+      - uses: actions/setup-java@v4
+        with:
+          distribution: temurin
+          java-version: 17
+          cache: maven
+
+      - run: mvn --batch-mode --no-transfer-progress verify
+
+      - name: Keep the reports of the tests
+        if: failure()
+        uses: actions/upload-artifact@v4
+        with:
+          name: test-reports-${{ matrix.system }}
           path: |
             **/target/*-reports/
             **/target/test-logs/
