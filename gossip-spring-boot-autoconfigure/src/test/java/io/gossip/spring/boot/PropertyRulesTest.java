@@ -256,11 +256,11 @@ class PropertyRulesTest {
     @Test
     void rejectsAKeyTogetherWithAKeyringFile() {
         GossipProperties properties =
-                bind(Map.of("gossip.encryption.key", KEY, "gossip.encryption.keyring-file", "/etc/keys.json"));
+                bind(Map.of("gossip.encryption.key", KEY, "gossip.encryption.keyring-file", "keys.json"));
 
         assertThatExceptionOfType(ConfigurationException.class)
                 .isThrownBy(() -> check(properties))
-                .withMessage("gossip.encryption.keyring-file is '/etc/keys.json', but must be absent if"
+                .withMessage("gossip.encryption.keyring-file is 'keys.json', but must be absent if"
                         + " gossip.encryption.key is set");
     }
 

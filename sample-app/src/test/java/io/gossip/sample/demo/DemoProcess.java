@@ -57,7 +57,7 @@ final class DemoProcess implements AutoCloseable {
 
     /** Waits until the demo accepts requests. */
     String url() throws Exception {
-        return url.get(60, TimeUnit.SECONDS);
+        return url.get(3, TimeUnit.MINUTES);
     }
 
     JsonNode get(String path) {

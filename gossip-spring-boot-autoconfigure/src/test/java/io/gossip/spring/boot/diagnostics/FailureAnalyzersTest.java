@@ -8,6 +8,7 @@ import io.gossip.spring.boot.GossipAutoConfiguration;
 import io.gossip.testing.FreePorts;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.Banner;
 import org.springframework.boot.SpringApplication;
@@ -113,10 +114,10 @@ class FailureAnalyzersTest {
 
     @Test
     void reportsAMissingKeyringFile() {
-        FailureAnalysis analysis = fail("--gossip.bind-port=0", "--gossip.encryption.keyring-file=/no/such/file");
+        FailureAnalysis analysis = fail("--gossip.bind-port=0", "--gossip.encryption.keyring-file=no-such-file");
 
         assertThat(analysis.getDescription())
-                .startsWith("The property 'gossip.encryption.keyring-file' is '/no/such/file', which does not exist"
+                .startsWith("The property 'gossip.encryption.keyring-file' is 'no-such-file', which does not exist"
                         + " (set in");
         assertThat(analysis.getAction())
                 .startsWith("The property 'gossip.encryption.keyring-file' must be a JSON array of keys");
@@ -124,12 +125,12 @@ class FailureAnalyzersTest {
 
     @Test
     void reportsASnapshotFileInAMissingFolder() {
-        FailureAnalysis analysis = fail("--gossip.bind-port=0", "--gossip.snapshot-file=/no/such/file");
+        Path file = Path.of("/no/such/file").toAbsolutePath();
+        FailureAnalysis analysis = fail("--gossip.bind-port=0", "--gossip.snapshot-file=" + file);
 
         assertThat(analysis.getDescription())
-                .startsWith(
-                        "The property 'gossip.snapshot-file' is '/no/such/file', whose folder /no/such does not exist"
-                                + " (set in");
+                .startsWith("The property 'gossip.snapshot-file' is '" + file + "', whose folder " + file.getParent()
+                        + " does not exist (set in");
         assertThat(analysis.getAction())
                 .isEqualTo(
                         "The property 'gossip.snapshot-file' must be a snapshot or a new file, in a folder where this"

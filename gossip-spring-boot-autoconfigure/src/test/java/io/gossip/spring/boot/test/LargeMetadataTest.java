@@ -17,8 +17,10 @@ import org.springframework.boot.test.context.SpringBootTest.WebEnvironment;
 import org.springframework.cloud.client.ServiceInstance;
 import org.springframework.cloud.client.discovery.DiscoveryClient;
 import org.springframework.cloud.client.loadbalancer.LoadBalancerClient;
+import org.springframework.test.annotation.DirtiesContext;
 
 /** What members offer beyond their tags, as an application sees it. */
+@DirtiesContext // a cached context would stay in gRPC's global registry
 @SpringBootTest(
         webEnvironment = WebEnvironment.NONE,
         properties = {"spring.application.name=checkout", "spring.main.banner-mode=off"})

@@ -31,7 +31,9 @@ import org.springframework.cloud.client.discovery.ReactiveDiscoveryClient;
 import org.springframework.cloud.client.loadbalancer.LoadBalancerClient;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.event.EventListener;
+import org.springframework.test.annotation.DirtiesContext;
 
+@DirtiesContext // a cached context would stay in gRPC's global registry
 @SpringBootTest(
         webEnvironment = WebEnvironment.NONE,
         properties = {

@@ -15,8 +15,10 @@ import org.springframework.cloud.client.ServiceInstance;
 import org.springframework.cloud.client.loadbalancer.LoadBalancerClient;
 import org.springframework.cloud.client.loadbalancer.LoadBalancerUriTools;
 import org.springframework.mock.http.client.MockClientHttpResponse;
+import org.springframework.test.annotation.DirtiesContext;
 import org.springframework.web.client.RestClient;
 
+@DirtiesContext // a cached context would stay in gRPC's global registry
 @SpringBootTest(
         classes = SchemeOfCallsTest.Application.class,
         webEnvironment = WebEnvironment.NONE,
