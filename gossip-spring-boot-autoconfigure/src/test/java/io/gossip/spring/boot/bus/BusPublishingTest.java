@@ -49,6 +49,7 @@ import org.springframework.test.context.TestPropertySource;
 import tools.jackson.databind.json.JsonMapper;
 
 /** An application that publishes on the bus in its tests, which have no key. */
+@DirtiesContext // a cached context would stay in gRPC's global registry
 @SpringBootTest(
         classes = BusPublishingTest.Shop.class,
         webEnvironment = WebEnvironment.NONE,
