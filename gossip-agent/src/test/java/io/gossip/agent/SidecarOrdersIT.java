@@ -14,6 +14,7 @@ import io.gossip.spring.boot.internal.order.ServiceChange.NewStatus;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.IntPredicate;
@@ -68,6 +69,14 @@ class SidecarOrdersIT {
 
         assertThat(order(NewStatus.UP)).contains("until it is ready");
         assertStaysWithdrawn();
+        assertThat(console.serf()
+                        .callReports()
+                        .ask(List.of("sidecar"))
+                        .join()
+                        .get("sidecar")
+                        .ready())
+                .as("what it tells the cluster page")
+                .isFalse();
 
         passes = check -> true;
         await().untilTrue(wasOffered);

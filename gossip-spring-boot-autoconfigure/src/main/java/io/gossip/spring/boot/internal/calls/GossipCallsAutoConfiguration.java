@@ -5,6 +5,7 @@ import io.gossip.serf.Serf;
 import io.gossip.serf.internal.CallReport;
 import io.gossip.spring.boot.GossipAutoConfiguration;
 import io.gossip.spring.boot.GossipProperties;
+import io.gossip.spring.boot.internal.ServiceCheck;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
@@ -32,14 +33,17 @@ public final class GossipCallsAutoConfiguration {
             GossipProperties properties,
             Environment environment,
             ObjectProvider<CalledServices> called,
+            ObjectProvider<ServiceCheck> checks,
             ObjectProvider<ApplicationAvailability> availability) {
         String name = Objects.requireNonNullElse(
                 properties.registration().serviceName(), environment.getProperty("spring.application.name", ""));
         CalledServices services = called.getIfAvailable(() -> List::of);
         ApplicationAvailability state = availability.getIfUnique();
+        ServiceCheck check = checks.getIfUnique();
         Supplier<@Nullable CallReport> own = () -> {
             List<CallReport.Row> rows = services.report();
-            boolean ready = state == null || state.getReadinessState() == ReadinessState.ACCEPTING_TRAFFIC;
+            boolean ready = (state == null || state.getReadinessState() == ReadinessState.ACCEPTING_TRAFFIC)
+                    && (check == null || check.passes());
             return properties.loadbalancer().learnFromCalls() ? new CallReport(name, ready, rows.size(), rows) : null;
         };
         serf.callReports().answerWith(own);
