@@ -15,12 +15,23 @@ public final class ProblemList<T> extends AbstractList<T> {
     private final List<Problem> problems;
     private final Function<Problem, T> form;
 
+    /**
+     * Copies the problems.
+     *
+     * @param problems in the order of the list
+     * @param form turns one into the API's type
+     */
     public ProblemList(List<Problem> problems, Function<Problem, T> form) {
         this.problems = List.copyOf(problems);
         this.form = form;
     }
 
-    /** The problems behind the result of {@code Serf.warnings()} or {@code GossipNode.certificateWarnings()}. */
+    /**
+     * Finds the problems behind warnings.
+     *
+     * @param warnings the result of {@code Serf.warnings()} or {@code GossipNode.certificateWarnings()}
+     * @return one for each warning
+     */
     public static List<Problem> behind(List<?> warnings) {
         return warnings.isEmpty() ? List.of() : ((ProblemList<?>) warnings).problems;
     }

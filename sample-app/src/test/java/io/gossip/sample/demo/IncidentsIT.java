@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.gossip.GossipNode;
-import io.gossip.interop.Loopback;
 import io.gossip.sample.demo.Stage.Service;
+import io.gossip.testing.FreePorts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -111,8 +111,8 @@ class IncidentsIT {
                     "serf",
                     "agent",
                     "-node=go-1",
-                    "-bind=127.0.0.1:" + Loopback.freePort(),
-                    "-rpc-addr=127.0.0.1:" + Loopback.freePort(),
+                    "-bind=127.0.0.1:" + FreePorts.first(),
+                    "-rpc-addr=127.0.0.1:" + FreePorts.first(),
                     "-join=" + stage.seed()));
             try {
                 String state =
@@ -133,7 +133,7 @@ class IncidentsIT {
     @Test
     void aSeedThatIsMissingFromDnsIsNotTakenForAWrongKey() throws Exception {
         assumeTrue(Chromium.find().isPresent(), "no Chromium on the path, so the page cannot be tested");
-        int port = Loopback.freePort();
+        int port = FreePorts.first();
         List<String> command = new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-XX:TieredStopAtLevel=1",
