@@ -60,7 +60,7 @@ final class CallResults implements LoadBalancerLifecycle<Object, Object, Service
 
     @Override
     public void onStartRequest(Request<Object> request, Response<ServiceInstance> chosen) {
-        ServiceInstance instance = chosen.getServer();
+        ServiceInstance instance = instanceOf(chosen);
         if (instance != null) {
             BalancedService service = serviceOf(instance);
             connectivity.called(service.asListed(instance));
@@ -81,8 +81,7 @@ final class CallResults implements LoadBalancerLifecycle<Object, Object, Service
     /** Spring Cloud reports any response as a success, as soon as it has the headers. */
     @Override
     public void onComplete(CompletionContext<Object, ServiceInstance, Object> call) {
-        Response<ServiceInstance> chosen = call.getLoadBalancerResponse();
-        ServiceInstance instance = chosen != null && chosen.hasServer() ? chosen.getServer() : null;
+        ServiceInstance instance = instanceOf(call.getLoadBalancerResponse());
         Request<Object> request = call.getLoadBalancerRequest();
         if (instance == null && request != null) {
             own.ended(request, Outcome.UNSENT); // the service has no instance
@@ -106,6 +105,11 @@ final class CallResults implements LoadBalancerLifecycle<Object, Object, Service
         } else {
             serviceOf(instance).counter().answered(request);
         }
+    }
+
+    private @Nullable ServiceInstance instanceOf(@Nullable Response<ServiceInstance> chosen) {
+        ServiceInstance instance = chosen != null && chosen.hasServer() ? chosen.getServer() : null;
+        return instance == null ? null : own.resolveAlias(instance);
     }
 
     private BalancedService serviceOf(ServiceInstance instance) {

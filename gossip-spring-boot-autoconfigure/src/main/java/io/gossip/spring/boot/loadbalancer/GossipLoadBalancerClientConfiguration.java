@@ -88,7 +88,10 @@ public class GossipLoadBalancerClientConfiguration {
                 new GossipServiceInstanceListSupplier(service.name().called(), Registries.of(context));
         return context.containsLocalBean(OriginalInstances.VIEWS)
                 ? new OriginalInstanceListSupplier(
-                        all, source -> chain(source, service, context), context.getBean(OriginalInstances.class))
+                        all,
+                        service,
+                        source -> chain(source, service, context),
+                        context.getBean(OriginalInstances.class))
                 : chain(all, service, context);
     }
 

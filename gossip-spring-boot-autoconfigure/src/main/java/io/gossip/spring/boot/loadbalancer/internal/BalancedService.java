@@ -62,6 +62,7 @@ public final class BalancedService {
     private final LongAdder repeated = new LongAdder();
     private final CallCounter counter = new CallCounter(System::nanoTime);
     private volatile boolean moved;
+    private volatile Map<InstanceAddress, ServiceInstance> aliases = Map.of();
 
     /**
      * @param connectivity null for a client that finds out by itself which instances refuse connections
@@ -217,6 +218,18 @@ public final class BalancedService {
         if (settings.avoidSick() && settings.avoidSickExcept().stream().noneMatch(name.called()::equalsIgnoreCase)) {
             detector.start();
         }
+    }
+
+    /** Notes the addresses under which another registry lists the cluster's instances, such as their host names. */
+    public void aliases(Map<InstanceAddress, ServiceInstance> current) {
+        aliases = current;
+    }
+
+    /** The cluster's instance if a load balancer has chosen it by an alias, and otherwise the instance itself. */
+    public ServiceInstance resolveAlias(ServiceInstance chosen) {
+        return chosen instanceof GossipServiceInstance
+                ? chosen
+                : aliases.getOrDefault(InstanceAddress.of(chosen), chosen);
     }
 
     /** An instance as its member offers it, if there is one. The WebMVC gateway reports objects of its own. */

@@ -1,6 +1,7 @@
 package io.gossip.spring.boot.loadbalancer.internal.migration;
 
 import io.gossip.spring.boot.internal.migration.OriginalInstances;
+import io.gossip.spring.boot.loadbalancer.internal.BalancedService;
 import io.gossip.spring.boot.loadbalancer.internal.ListCache;
 import java.util.List;
 import java.util.function.Function;
@@ -29,11 +30,15 @@ public final class OriginalInstanceListSupplier extends DelegatingServiceInstanc
     /** @param chain adds the suppliers that narrow the list, which must not narrow it to an unlisted instance */
     public OriginalInstanceListSupplier(
             ServiceInstanceListSupplier all,
+            BalancedService service,
             UnaryOperator<ServiceInstanceListSupplier> chain,
             OriginalInstances originals) {
         super(chain.apply(all));
         this.lists = new OriginalLists(originals);
-        ListCache<List<ServiceInstance>> withoutUnlisted = new ListCache<>(lists::withoutUnlisted);
+        ListCache<List<ServiceInstance>> withoutUnlisted = new ListCache<>(instances -> {
+            service.aliases(lists.byOriginalAddress(instances));
+            return lists.withoutUnlisted(instances);
+        });
         this.listed = chain.apply(new DelegatingServiceInstanceListSupplier(all) {
             @Override
             public Flux<List<ServiceInstance>> get() {

@@ -9,6 +9,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.springframework.beans.factory.BeanFactoryUtils;
 import org.springframework.beans.factory.ListableBeanFactory;
+import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.autoconfigure.condition.SearchStrategy;
@@ -48,9 +49,11 @@ public class OriginalInstancesConfiguration {
     @Primary
     @ConditionalOnBean(CompositeDiscoveryClient.class)
     CompositeDiscoveryClient gossipDiscoveryClientView(ApplicationContext context) {
-        CompositeDiscoveryClient client = inParent(context, CompositeDiscoveryClient.class);
+        CompositeDiscoveryClient composite =
+                inParent(context, CompositeDiscoveryClient.class).getObject();
+        DiscoveryClient client = inParent(context, DiscoveryClient.class).getIfUnique(() -> composite);
         UnaryOperator<List<ServiceInstance>> view = view(context);
-        return new CompositeDiscoveryClient(new ArrayList<>(client.getDiscoveryClients())) {
+        return new CompositeDiscoveryClient(new ArrayList<>(composite.getDiscoveryClients())) {
             @Override
             public List<ServiceInstance> getInstances(String service) {
                 return view.apply(client.getInstances(service));
@@ -67,9 +70,12 @@ public class OriginalInstancesConfiguration {
     @Primary
     @ConditionalOnBean(ReactiveCompositeDiscoveryClient.class)
     ReactiveCompositeDiscoveryClient gossipReactiveDiscoveryClientView(ApplicationContext context) {
-        ReactiveCompositeDiscoveryClient client = inParent(context, ReactiveCompositeDiscoveryClient.class);
+        ReactiveCompositeDiscoveryClient composite =
+                inParent(context, ReactiveCompositeDiscoveryClient.class).getObject();
+        ReactiveDiscoveryClient client =
+                inParent(context, ReactiveDiscoveryClient.class).getIfUnique(() -> composite);
         UnaryOperator<List<ServiceInstance>> view = view(context);
-        return new ReactiveCompositeDiscoveryClient(new ArrayList<>(client.getDiscoveryClients())) {
+        return new ReactiveCompositeDiscoveryClient(new ArrayList<>(composite.getDiscoveryClients())) {
             @Override
             public Flux<ServiceInstance> getInstances(String service) {
                 return client.getInstances(service).collectList().flatMapIterable(view);
@@ -82,8 +88,8 @@ public class OriginalInstancesConfiguration {
         };
     }
 
-    private static <T> T inParent(ApplicationContext context, Class<T> type) {
-        return Objects.requireNonNull(context.getParent()).getBean(type);
+    private static <T> ObjectProvider<T> inParent(ApplicationContext context, Class<T> type) {
+        return Objects.requireNonNull(context.getParent()).getBeanProvider(type);
     }
 
     private static UnaryOperator<List<ServiceInstance>> view(ApplicationContext context) {

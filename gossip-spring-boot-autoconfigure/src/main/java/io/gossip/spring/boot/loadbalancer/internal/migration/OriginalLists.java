@@ -3,8 +3,11 @@ package io.gossip.spring.boot.loadbalancer.internal.migration;
 import io.gossip.internal.ReportTags;
 import io.gossip.spring.boot.discovery.GossipServiceInstance;
 import io.gossip.spring.boot.internal.migration.OriginalInstances;
+import io.gossip.spring.boot.loadbalancer.internal.InstanceAddress;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
 import org.springframework.cloud.client.DefaultServiceInstance;
 import org.springframework.cloud.client.ServiceInstance;
 
@@ -32,6 +35,12 @@ record OriginalLists(OriginalInstances originals) {
         List<ServiceInstance> copy = new ArrayList<>(all);
         copy.replaceAll(originals::of);
         return copy;
+    }
+
+    Map<InstanceAddress, ServiceInstance> byOriginalAddress(List<ServiceInstance> all) {
+        return all.stream()
+                .collect(Collectors.toMap(
+                        any -> InstanceAddress.of(originals.of(any)), any -> any, (first, other) -> first));
     }
 
     private boolean isUnlisted(ServiceInstance instance) {

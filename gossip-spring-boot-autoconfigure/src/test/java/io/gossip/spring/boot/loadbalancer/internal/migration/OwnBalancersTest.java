@@ -1,11 +1,13 @@
 package io.gossip.spring.boot.loadbalancer.internal.migration;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.gossip.internal.ReportTags;
 import io.gossip.spring.boot.LoggedWarnings;
 import io.gossip.spring.boot.discovery.CatalogView;
 import io.gossip.spring.boot.discovery.GossipServiceInstance;
+import java.net.ConnectException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -20,7 +22,10 @@ import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.cloud.client.ServiceInstance;
 import org.springframework.cloud.client.discovery.DiscoveryClient;
 import org.springframework.cloud.client.discovery.ReactiveDiscoveryClient;
+import org.springframework.cloud.client.loadbalancer.CompletionContext;
+import org.springframework.cloud.client.loadbalancer.DefaultRequest;
 import org.springframework.cloud.client.loadbalancer.DefaultResponse;
+import org.springframework.cloud.client.loadbalancer.LoadBalancerLifecycle;
 import org.springframework.cloud.client.loadbalancer.Request;
 import org.springframework.cloud.client.loadbalancer.Response;
 import org.springframework.cloud.loadbalancer.annotation.LoadBalancerClientSpecification;
@@ -39,9 +44,10 @@ class OwnBalancersTest {
 
     private static final Map<String, String> MIGRATING = Map.of(ReportTags.MIGRATING, "true");
 
-    private final ServiceInstance original = new ConsulServiceInstance();
+    private final ConsulServiceInstance original = new ConsulServiceInstance();
     private final List<ServiceInstance> cluster = new ArrayList<>(List.of(member(1, MIGRATING), member(2, MIGRATING)));
     private final List<ServiceInstance> other = new ArrayList<>(List.of(original));
+    private ApplicationContextRunner runner = new ApplicationContextRunner();
 
     @ParameterizedTest
     @ValueSource(
@@ -96,11 +102,50 @@ class OwnBalancersTest {
         run(Object.class, factory -> assertThat(supplied(factory)).isEqualTo(cluster));
     }
 
+    /** Eureka lists host names by default. Nothing listens on port 1. */
+    @ParameterizedTest
+    @ValueSource(strings = {"127.0.0.1", "localhost"})
+    @SuppressWarnings("unchecked") // the bean is looked up by its raw type
+    void anInstanceThatRefusesIsLeftOutWhateverHostTheOtherRegistryLists(String host) {
+        original.setHost(host);
+        cluster.add(member(3, Map.of()));
+
+        run(Object.class, factory -> {
+            assertThat(supplied(factory)).containsExactly(original, cluster.get(2));
+
+            factory.getInstances("stock", LoadBalancerLifecycle.class)
+                    .get("gossipCallResults")
+                    .onComplete(new CompletionContext<>(
+                            CompletionContext.Status.FAILED,
+                            new ConnectException("Connection refused"),
+                            new DefaultRequest<>(),
+                            new DefaultResponse(original)));
+
+            await().untilAsserted(() -> assertThat(supplied(factory)).containsExactly(cluster.get(2)));
+        });
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void springCloudsSuppliersKeepThePrimaryClientOfTheApplication(boolean reactive) {
+        runner = runner.withInitializer(context -> context.addBeanFactoryPostProcessor(beans -> {
+            for (String name : beans.getBeanNamesForType(
+                    reactive ? ReactiveDiscoveryClient.class : DiscoveryClient.class, true, false)) {
+                beans.getBeanDefinition(name).setPrimary(name.contains("Old"));
+            }
+        }));
+
+        run(
+                Object.class,
+                factory -> assertThat(supplied(factory)).containsExactly(original),
+                "spring.cloud.loadbalancer.configurations=zone-preference",
+                "spring.cloud.discovery.reactive.enabled=" + reactive);
+    }
+
     private void run(Class<?> configuration, Consumer<LoadBalancerClientFactory> test, String... properties) {
         CatalogView members = Mockito.mock(CatalogView.class);
         Mockito.when(members.instances("stock")).thenReturn(cluster);
-        new ApplicationContextRunner()
-                .withUserConfiguration(Caller.class)
+        runner.withUserConfiguration(Caller.class)
                 .withPropertyValues("gossip.bind-port=0", "gossip.seeds=")
                 .withPropertyValues(properties)
                 .withBean(CatalogView.class, () -> members)
