@@ -153,7 +153,7 @@ final class GossipOperations {
                                 NAME_OF_A_FIELD.matcher(name).matches() ? "'" + name + "'" : "a field",
                                 operation.fields.isEmpty()
                                         ? "no other field"
-                                        : String.join(" and ", operation.fields)));
+                                        : String.join(", ", operation.fields).replaceFirst(", (\\w+)$", " and $1")));
             }
         });
     }

@@ -108,7 +108,7 @@ class GossipOperationsIT {
         "force-leave","node":"b","key":"KEY" | would ignore 'key'
         "reachability","node":"b"            | would ignore 'node'; it takes no other field
         "rotate-keys","key":"KEY","node":"a" | would ignore 'node'
-        "set","node":"a","status":"DOWN"     | would ignore 'node'; it takes nodes
+        "set","node":"a","status":"DOWN"     | would ignore 'node'; it takes nodes, status, weight and force
         "set","status":"DOWN"                | 'nodes' is missing
         "set","nodes":" , ","status":"DOWN"  | 'nodes' has 0 names
         "set","nodes":"a"                    | either 'status' or 'weight'
