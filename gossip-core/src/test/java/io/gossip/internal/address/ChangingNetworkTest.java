@@ -82,15 +82,20 @@ class ChangingNetworkTest {
         }
     }
 
-    @Test
-    void aNewSeedThatDoesNotKnowTheNodeYetIsNoReasonToMove() {
+    /** At several times, because the node's periodic join of its seeds may come before the comparison ends. */
+    @ParameterizedTest
+    @ValueSource(ints = {400, 407, 414})
+    void aNewSeedThatDoesNotKnowTheNodeYetIsNoReasonToMove(int seconds) {
         Node node = joinServer(Rule.CURRENT);
         laptop.up.add(SECOND);
         laptop.preferred = SECOND;
-        site.dns = host -> List.of();
-        site.advance(400);
+        // A seed that is alone would send its announcement with its first ping, and soon get to know the node.
         VirtualHost fresh = site.host(3);
+        VirtualHost partner = site.host(4);
+        site.dns = host -> host.equals(partner) ? List.of(fresh.address(MAIN)) : List.of();
         site.start(fresh, Rule.FIXED);
+        site.start(partner, Rule.FIXED);
+        site.advance(seconds);
         site.dns = host -> host.equals(laptop) ? List.of(fresh.address(MAIN)) : List.of();
         assertStays(node, 60);
     }
@@ -105,6 +110,18 @@ class ChangingNetworkTest {
         site.start(guest, Rule.CURRENT);
         site.dns = host -> List.of(server.address(MAIN), guest.address(LOCAL));
         assertStays(node, 60);
+    }
+
+    @Test
+    void aNodeMovesWhenANameThatLedToANeighbourIsCorrected() {
+        VirtualHost neighbour = site.host(laptop.machine, LOCAL);
+        site.dns = host -> List.of(laptop.address(LOCAL), neighbour.address(LOCAL));
+        Stream.of(laptop, neighbour, server).forEach(host -> site.start(host, Rule.CURRENT));
+        site.advance(60);
+        assertThat(site.nodes.get(0).ip()).isEqualTo(laptop.address(LOCAL));
+        site.dns = host -> List.of(server.address(MAIN));
+        site.advance(30);
+        assertThat(site.allCanCallEachOther()).isTrue();
     }
 
     @Test

@@ -40,6 +40,7 @@ public final class AddressSearch {
     /** A sample of the seeds' addresses from the last look-up, in random order. */
     private List<InetSocketAddress> resolved = List.of();
 
+    private long resolvedAtIncarnation;
     private int reviewsToSkip;
     private boolean stopped;
 
@@ -73,6 +74,9 @@ public final class AddressSearch {
             stay.run();
             return;
         }
+        if (table.self().incarnation() != resolvedAtIncarnation) {
+            resolved = List.of(); // the node may have been suspected by a seed that the last look-up did not find
+        }
         Consumer<Consumer<List<Route>>> ifInDoubt = then -> machine.routesTo(
                 resolved,
                 routes -> {
@@ -99,6 +103,7 @@ public final class AddressSearch {
 
     private void lookUp(Runnable then) {
         reviewsToSkip = table.memberCount() / SEARCHERS;
+        resolvedAtIncarnation = table.self().incarnation();
         List<InetSocketAddress> found = new ArrayList<>();
         joiner.join(
                 seeds,
