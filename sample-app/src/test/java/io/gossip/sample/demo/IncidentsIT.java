@@ -107,12 +107,13 @@ class IncidentsIT {
             stage.awaitFindings("shop-2 is not ready");
             var job = stage.threads.submit(() -> stage.start(
                     stage.application("import-1").web(WebApplicationType.NONE).initializers(works)));
+            int ports = FreePorts.first();
             Process go = run(List.of(
                     "serf",
                     "agent",
                     "-node=go-1",
-                    "-bind=127.0.0.1:" + FreePorts.first(),
-                    "-rpc-addr=127.0.0.1:" + FreePorts.first(),
+                    "-bind=127.0.0.1:" + ports,
+                    "-rpc-addr=127.0.0.1:" + (ports + 1),
                     "-join=" + stage.seed()));
             try {
                 String state =
