@@ -29,6 +29,8 @@ public record CallReport(String application, boolean ready, int services, List<R
 
     private static final int MAX_TEXT_BYTES = 300;
     private static final double THOUSANDTHS = 1_000;
+    private static final double SECONDS_OF_A_RATE = 10;
+    private static final int MIN_HANGING_CALLS = 3;
 
     /**
      * The calls to one service.
@@ -57,6 +59,21 @@ public record CallReport(String application, boolean ready, int services, List<R
                 long idleSeconds,
                 List<Avoidance> avoided) {
             this(service, grpc, fallbackFor, callsPerSecond, failuresPerSecond, idleSeconds, avoided, null);
+        }
+
+        /** Version 0.5.0 expects hanging calls among the failed ones if they are more than two thirds of all. */
+        private Row withoutDetail() {
+            double overdue =
+                    detail == null || detail.overdue < MIN_HANGING_CALLS ? 0 : detail.overdue / SECONDS_OF_A_RATE;
+            double hanging = overdue > 2 * callsPerSecond ? overdue : 0;
+            return new Row(
+                    service,
+                    grpc,
+                    fallbackFor,
+                    callsPerSecond + hanging,
+                    failuresPerSecond + hanging,
+                    idleSeconds,
+                    avoided);
         }
 
         /** Whether the row may matter for a diagnosis, so that every answer should have it. */
@@ -107,16 +124,7 @@ public record CallReport(String application, boolean ready, int services, List<R
 
     /** This report as version 0.5.0 can read it. */
     public CallReport withoutDetails() {
-        List<Row> plain = rows.stream()
-                .map(row -> new Row(
-                        row.service,
-                        row.grpc,
-                        row.fallbackFor,
-                        row.callsPerSecond,
-                        row.failuresPerSecond,
-                        row.idleSeconds,
-                        row.avoided))
-                .toList();
+        List<Row> plain = rows.stream().map(Row::withoutDetail).toList();
         return new CallReport(application, ready, services, plain);
     }
 

@@ -85,6 +85,21 @@ class CallQueriesTest {
     }
 
     @Test
+    void anOlderMemberIsToldThatCallsFailIfMostOfThemHang() {
+        Detail detail = new Detail(0, 0, 50, 40, 70, 0, 0, List.of());
+        Row row = new Row("billing", false, "", 1, 0, 0, List.of(), detail);
+        shop.callReports().answerWith(() -> new CallReport("shop", true, 1, List.of(row)));
+
+        sendQuestion("other", other.localNode().address(), 0);
+        cluster.time.advance(LIMIT);
+
+        Row failing = new Row("billing", false, "", 5, 4, 0, List.of());
+        assertThat(messages(receivedByOther, QueryResponse.class))
+                .extracting(QueryResponse::payload)
+                .containsExactly(new CallReport("shop", true, 1, List.of(failing)).encode());
+    }
+
+    @Test
     void aMemberWithoutAReportStaysSilentAndWarnsOfNothing() {
         shop.callReports().answerWith(() -> null);
 
