@@ -54,7 +54,7 @@ final class CallRecorder extends ClientStreamTracer.Factory {
         private final HedgeWatch hedges;
 
         Attempt(StreamInfo stream) {
-            hedges = new HedgeWatch(service.detector(), stream.getCallOptions());
+            hedges = new HedgeWatch(service.detector(), service.counter(), stream.getCallOptions());
         }
 
         @Override

@@ -1,5 +1,6 @@
 package io.gossip.spring.boot.grpc;
 
+import io.gossip.spring.boot.internal.calls.CallCounter;
 import io.gossip.spring.boot.loadbalancer.internal.sickness.OutlierDetector;
 import io.grpc.CallOptions;
 import io.grpc.Context;
@@ -9,7 +10,7 @@ import io.grpc.Status;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells the detector when an attempt may have lost against a hedged one.
+ * Tells the detector and the counter when an attempt may have lost against a hedged one.
  *
  * <p>gRPC cancels such an attempt with the same status as one that has timed out, and does not tell a policy which
  * attempts belong together. The signs are that the deadline has not passed, and that a call has got a further attempt
@@ -22,12 +23,16 @@ final class HedgeWatch {
             Metadata.Key.of("grpc-previous-rpc-attempts", Metadata.ASCII_STRING_MARSHALLER);
 
     private final OutlierDetector<?> detector;
+    private final CallCounter counter;
+    private final long earlierRepetitions;
     private final @Nullable Deadline ofOptions;
     private final @Nullable Deadline ofContext = Context.current().getDeadline();
 
     /** Must be called in the context of the call. */
-    HedgeWatch(OutlierDetector<?> detector, CallOptions options) {
+    HedgeWatch(OutlierDetector<?> detector, CallCounter counter, CallOptions options) {
         this.detector = detector;
+        this.counter = counter;
+        this.earlierRepetitions = detector.repetitions();
         this.ofOptions = options.getDeadline();
     }
 
@@ -38,8 +43,12 @@ final class HedgeWatch {
     }
 
     void closed(Object attempt, Status status) {
-        if (status.getCode() == Status.Code.CANCELLED && !hasPassed(ofOptions) && !hasPassed(ofContext)) {
-            detector.cancelledEarly(attempt);
+        if (status.getCode() == Status.Code.CANCELLED
+                && !hasPassed(ofOptions)
+                && !hasPassed(ofContext)
+                && detector.repetitions() > earlierRepetitions) {
+            detector.superseded(attempt);
+            counter.superseded(attempt);
         }
     }
 

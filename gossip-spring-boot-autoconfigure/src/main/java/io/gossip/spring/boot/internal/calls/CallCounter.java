@@ -119,6 +119,11 @@ public final class CallCounter {
         open.remove(System.identityHashCode(call));
     }
 
+    /** Notes that another attempt has answered in place of this one, whose cancellation is therefore no timeout. */
+    public void superseded(Object call) {
+        open.remove(System.identityHashCode(call));
+    }
+
     /** Notes that a successful answer has begun. Its body may take any time. */
     public void answered(Object call) {
         answered(call, now());

@@ -8,6 +8,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.DoubleSupplier;
 import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
@@ -32,6 +33,7 @@ public final class OutlierDetector<K> {
     private final SerialExecutor serial = new SerialExecutor();
     private final OpenCalls open = new OpenCalls();
     private final Baseline baseline = new Baseline();
+    private final AtomicLong repetitions = new AtomicLong();
     private final PeerComparison<K> peers;
     private final LossBudgets budgets;
     private final ZoneWatch zone;
@@ -39,7 +41,6 @@ public final class OutlierDetector<K> {
     private volatile boolean troubled;
     private boolean outdated;
     private long lastTrouble;
-    private long lastRepetition;
     private volatile AvoidanceDecision<K> decision = new AvoidanceDecision<>(Map.of(), Set.of(), false, Set.of());
 
     /** @param random returns numbers from 0 to 1 */
@@ -50,7 +51,6 @@ public final class OutlierDetector<K> {
         this.budgets = new LossBudgets(baseline, random, now);
         this.zone = new ZoneWatch(random, now);
         this.lastTrouble = now - CALM;
-        this.lastRepetition = now - 1;
     }
 
     /** Until this is called, only instances that say that they are unhealthy are avoided. */
@@ -160,24 +160,28 @@ public final class OutlierDetector<K> {
 
     /** Records that the call which has just begun is a further attempt, perhaps a hedged one. */
     public void repeated() {
-        run(now -> lastRepetition = now);
+        repetitions.incrementAndGet();
+    }
+
+    /** How many further attempts have begun. */
+    public long repetitions() {
+        return repetitions.get();
     }
 
     /**
-     * Ends a call that is abandoned before its deadline. If a {@linkplain #repeated further attempt} may have answered
-     * in its place, nothing is lost, and a long wait shows that the instance is slow, not that it fails.
+     * Ends a call in whose place a {@linkplain #repeated further attempt} may have answered. Nothing is lost, and a
+     * long wait shows that the instance is slow, not that it fails.
      */
-    public void cancelledEarly(Object call) {
+    public void superseded(Object call) {
         int id = System.identityHashCode(call);
         run(now -> {
             OpenCalls.OpenCall ended = open.end(id);
             if (ended != null) {
-                boolean hedged = lastRepetition - ended.began() >= 0;
-                if (hedged && !ended.late() && baseline.delayOf(ended.instance(), now - ended.began()) > 0) {
+                if (!ended.late() && baseline.delayOf(ended.instance(), now - ended.began()) > 0) {
                     late(ended.instance(), now);
                     ended = ended.asLate();
                 }
-                ended(ended, hedged ? Outcome.UNSENT : Outcome.ABANDONED, now);
+                ended(ended, Outcome.UNSENT, now);
             }
         });
     }
