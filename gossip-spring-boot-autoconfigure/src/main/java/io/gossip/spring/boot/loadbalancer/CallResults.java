@@ -66,9 +66,7 @@ final class CallResults implements LoadBalancerLifecycle<Object, Object, Service
             connectivity.called(service.asListed(instance));
             service.started(instance, request, service.keyOf(request) != null);
             RequestData data = Attempts.dataOf(request);
-            if (data != null
-                    && data.getHeaders() != null
-                    && "websocket".equalsIgnoreCase(data.getHeaders().getUpgrade())) {
+            if (data != null && asksForStream(data)) {
                 service.counter().streams(request);
             }
             Attempts attempts = Attempts.of(request);
@@ -141,6 +139,18 @@ final class CallResults implements LoadBalancerLifecycle<Object, Object, Service
         }
         int status = status(thrown);
         return status >= 400 ? Outcome.ofHttpStatus(status) : Outcome.FAILED;
+    }
+
+    /** A server may send the headers of a stream only with its first event, as WebFlux does. */
+    private static boolean asksForStream(RequestData request) {
+        HttpHeaders headers = request.getHeaders();
+        if (headers == null) {
+            return false;
+        }
+        String accepted = headers.getFirst(HttpHeaders.ACCEPT);
+        return "websocket".equalsIgnoreCase(headers.getUpgrade())
+                || "text/event-stream".equalsIgnoreCase(accepted)
+                || "application/x-ndjson".equalsIgnoreCase(accepted);
     }
 
     /** A stream may last for hours, so it has succeeded once it has begun. */

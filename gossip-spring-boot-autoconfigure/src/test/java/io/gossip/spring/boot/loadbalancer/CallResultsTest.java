@@ -3,6 +3,7 @@ package io.gossip.spring.boot.loadbalancer;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
+import io.gossip.serf.internal.CallReport.Detail;
 import io.gossip.spring.boot.discovery.GossipServiceInstance;
 import io.gossip.spring.boot.internal.Outcome;
 import io.gossip.spring.boot.internal.SelfReport;
@@ -16,9 +17,11 @@ import io.gossip.spring.boot.loadbalancer.internal.sickness.MoveReason;
 import io.netty.channel.ConnectTimeoutException;
 import java.io.EOFException;
 import java.io.IOException;
+import java.lang.ref.Reference;
 import java.net.ConnectException;
 import java.net.SocketException;
 import java.net.SocketTimeoutException;
+import java.net.URI;
 import java.net.http.HttpConnectTimeoutException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -29,6 +32,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.springframework.cloud.client.DefaultServiceInstance;
 import org.springframework.cloud.client.ServiceInstance;
@@ -38,9 +42,12 @@ import org.springframework.cloud.client.loadbalancer.DefaultRequest;
 import org.springframework.cloud.client.loadbalancer.DefaultResponse;
 import org.springframework.cloud.client.loadbalancer.EmptyResponse;
 import org.springframework.cloud.client.loadbalancer.Request;
+import org.springframework.cloud.client.loadbalancer.RequestData;
+import org.springframework.cloud.client.loadbalancer.RequestDataContext;
 import org.springframework.cloud.client.loadbalancer.Response;
 import org.springframework.cloud.client.loadbalancer.ResponseData;
 import org.springframework.http.HttpHeaders;
+import org.springframework.http.HttpMethod;
 import org.springframework.http.HttpStatus;
 import org.springframework.util.LinkedMultiValueMap;
 import org.springframework.web.client.HttpClientErrorException;
@@ -121,6 +128,26 @@ class CallResultsTest {
         calls.onStartRequest(request(), new DefaultResponse(copy));
 
         assertThat(hosts.watched).containsExactly("node-1");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "Accept, text/event-stream, 0",
+        "Accept, application/x-ndjson, 0",
+        "Upgrade, WebSocket, 0",
+        "Accept, application/json, 1"
+    })
+    void aStreamThatHasNotBegunIsNoOpenCall(String header, String value, long open) {
+        HttpHeaders headers = new HttpHeaders();
+        headers.add(header, value);
+        Request<Object> request = new DefaultRequest<>(new RequestDataContext(new RequestData(
+                HttpMethod.GET, URI.create("http://billing"), headers, new LinkedMultiValueMap<>(), Map.of())));
+
+        calls.onStartRequest(request, new DefaultResponse(member));
+
+        assertThat(service.counter().row("billing", false, "", List.of()).detail())
+                .returns(open, Detail::open);
+        Reference.reachabilityFence(request);
     }
 
     @Test
