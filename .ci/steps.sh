@@ -96,7 +96,7 @@ integration_tests() {
 # test_applications NAME,NAME... [WRAPPER]: runs all tests of these applications, below a command such as with-docker.
 test_applications() {
     local folders="applications/${1//,/,applications/}"
-    need ip:iproute2
+    need ip:iproute2 chromium
     need_jars
     tests "$folders" "${@:2}" .ci/applications "$1"
     integration_tests "$folders" | require_reports

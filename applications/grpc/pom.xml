@@ -33,6 +33,12 @@
             <artifactId>spring-boot-health</artifactId>
             <scope>test</scope>
         </dependency>
+        <!-- The cluster page. -->
+        <dependency>
+            <groupId>org.springframework.boot</groupId>
+            <artifactId>spring-boot-actuator-autoconfigure</artifactId>
+            <scope>test</scope>
+        </dependency>
         <!-- The meter of the calls that leave their zone. -->
         <dependency>
             <groupId>io.micrometer</groupId>

@@ -13,6 +13,7 @@ import io.gossip.sample.inventory.InventoryApplication;
 import io.gossip.serf.MemberStatus;
 import io.gossip.serf.Serf;
 import io.gossip.spring.boot.internal.ImportedService;
+import io.gossip.testing.Chromium;
 import jakarta.servlet.Filter;
 import jakarta.servlet.http.HttpServletRequest;
 import java.nio.file.Path;

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.gossip.sample.inventory.Condition;
+import io.gossip.testing.Chromium;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collections;

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.gossip.GossipNode;
 import io.gossip.sample.demo.Stage.Service;
+import io.gossip.testing.Chromium;
 import io.gossip.testing.FreePorts;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -3,10 +3,12 @@ package io.gossip.applications.grpc;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.gossip.Gossip;
 import io.gossip.GossipNode;
 import io.gossip.spring.boot.internal.calls.CalledServices;
+import io.gossip.testing.Chromium;
 import io.grpc.Attributes;
 import io.grpc.Channel;
 import io.grpc.ClientTransportFilter;
@@ -26,6 +28,10 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterEach;
@@ -47,6 +53,7 @@ import org.springframework.grpc.server.lifecycle.GrpcServerLifecycleEvent;
 import org.springframework.grpc.server.lifecycle.GrpcServerShutdownEvent;
 import org.springframework.grpc.server.lifecycle.GrpcServerStartedEvent;
 import org.springframework.mock.env.MockEnvironment;
+import org.springframework.web.client.RestClient;
 
 /** A gRPC client that finds its servers by name, with real servers and channels, and a cluster on loopback. */
 class GrpcIT {
@@ -99,22 +106,60 @@ class GrpcIT {
     }
 
     @Test
-    void callsThatFindNoInstanceCountAsFailedOnTheClusterPage() {
+    void callsThatFindNoInstanceCountAsFailedOnTheClusterPage() throws Exception {
         awaitFailuresOf(CalledServices.UNKNOWN);
         Server only = start("only", WebApplicationType.NONE);
         await().ignoreExceptions().until(() -> Billing.instance(billing).equals("only"));
         only.context.close();
         await().until(() -> instances().isEmpty());
         awaitFailuresOf("billing");
+
+        assertThat(pageWhileCallsFail())
+                .contains("<title>billing: no instance is in service, so the calls from shop fail")
+                .contains("id=\"map billing\" class=\"box bad cause\"", "gRPC");
+    }
+
+    /** The cluster page of another member, as a browser shows it. */
+    private String pageWhileCallsFail() throws Exception {
+        assumeTrue(Chromium.find().isPresent(), "no Chromium on the path, so the page cannot be tested");
+        ConfigurableApplicationContext viewer = new SpringApplicationBuilder(ShopApplication.class)
+                .run(
+                        "--spring.application.name=viewer",
+                        "--server.port=0",
+                        "--spring.grpc.server.enabled=false",
+                        "--management.endpoints.web.exposure.include=gossippage",
+                        "--gossip.bind-port=0",
+                        "--gossip.seeds=" + seed());
+        servers.add(viewer);
+        String url =
+                "http://127.0.0.1:" + viewer.getEnvironment().getProperty("local.server.port") + "/actuator/gossippage";
+        ScheduledExecutorService caller = Executors.newSingleThreadScheduledExecutor();
+        try {
+            Future<?> calls = caller.scheduleWithFixedDelay(this::callWithoutAnInstance, 0, 20, TimeUnit.MILLISECONDS);
+            RestClient script = RestClient.create(url + "/calls");
+            await().atMost(Duration.ofSeconds(60))
+                    .untilAsserted(() -> assertThat(script.get().retrieve().body(String.class))
+                            .contains("no_instance")
+                            .doesNotContain("unknown_service"));
+            String page = Chromium.find().orElseThrow().domAfter(2_500, url, folder);
+            assertThat(calls).isNotDone();
+            return page;
+        } finally {
+            caller.shutdownNow();
+        }
+    }
+
+    private void callWithoutAnInstance() {
+        assertThatExceptionOfType(StatusRuntimeException.class)
+                .isThrownBy(() -> Billing.instance(billing))
+                .withMessageContaining("No instance");
     }
 
     private void awaitFailuresOf(String service) {
         await().atMost(Duration.ofSeconds(60)).untilAsserted(() -> {
             double before = failures(service);
             for (int call = 0; call < 100; call++) {
-                assertThatExceptionOfType(StatusRuntimeException.class)
-                        .isThrownBy(() -> Billing.instance(billing))
-                        .withMessageContaining("No instance");
+                callWithoutAnInstance();
             }
             assertThat(failures(service)).isGreaterThan(before + 5);
         });

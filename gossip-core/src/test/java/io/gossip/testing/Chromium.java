@@ -1,4 +1,4 @@
-package io.gossip.sample.demo;
+package io.gossip.testing;
 
 import java.io.File;
 import java.io.IOException;
@@ -10,25 +10,26 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /** A headless browser, if this machine has one. */
-final class Chromium {
+public final class Chromium {
 
-    private final Path program;
+    private final File program;
 
-    private Chromium(Path program) {
+    private Chromium(File program) {
         this.program = program;
     }
 
-    static Optional<Chromium> find() {
-        return Arrays.stream(System.getenv("PATH").split(File.pathSeparator))
+    /** Uses {@code File}, because {@code Path} rejects the quotes that the path may contain on Windows. */
+    public static Optional<Chromium> find() {
+        return Arrays.stream(System.getenv("PATH").split(File.pathSeparator, -1))
                 .flatMap(directory -> Stream.of("chromium", "chromium-browser", "google-chrome")
-                        .map(name -> Path.of(directory, name)))
-                .filter(Files::isExecutable)
+                        .map(name -> new File(directory, name)))
+                .filter(File::canExecute)
                 .findFirst()
                 .map(Chromium::new);
     }
 
     /** Returns the DOM of a page after the given virtual time. */
-    String domAfter(int millis, String url, Path directory) throws IOException, InterruptedException {
+    public String domAfter(int millis, String url, Path directory) throws IOException, InterruptedException {
         Path dom = directory.resolve("dom.html");
         Process process = new ProcessBuilder(
                         program.toString(),
