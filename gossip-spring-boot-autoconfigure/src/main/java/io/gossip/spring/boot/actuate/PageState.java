@@ -168,7 +168,7 @@ final class PageState {
             LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(20));
         }
         StateDescriptor state = current();
-        return new CallsDescriptor(state.calls, state.troubled, state.diagnosis.findings());
+        return new CallsDescriptor(state.calls.withHangingAsFailed(), state.troubled, state.diagnosis.findings());
     }
 
     private NodeFacts nodeFacts() {

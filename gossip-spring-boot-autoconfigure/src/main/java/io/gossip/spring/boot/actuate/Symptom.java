@@ -26,9 +26,6 @@ record Symptom(Calls row, Sign kind, Level level, double affected, double calls)
     /** The average time that a rate covers. */
     private static final double SECONDS = 10.5;
 
-    /** The fewer calls are overdue, the longer they must wait: one for a minute, or twelve for five seconds. */
-    private static final double HANGING_CALL_SECONDS = 60;
-
     /** Half of the tenth at which the page must not be green, because failed and overdue calls add up. */
     private static final double NOTABLE_SHARE = 0.05;
 
@@ -55,7 +52,7 @@ record Symptom(Calls row, Sign kind, Level level, double affected, double calls)
             found.add(new Symptom(row, Sign.CALLS_FAIL, Level.WARN, failed, calls));
         }
         if (detail.overdue() > NOTABLE_SHARE * calls) {
-            boolean sure = (double) detail.overdue() * detail.oldestSeconds() >= HANGING_CALL_SECONDS;
+            boolean sure = row.hangs();
             found.add(new Symptom(
                     row, Sign.CALLS_HANG, sure ? Level.BAD : Level.UNSURE, (double) detail.overdue(), calls));
         }

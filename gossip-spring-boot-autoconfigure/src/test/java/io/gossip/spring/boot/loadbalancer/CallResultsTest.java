@@ -49,6 +49,7 @@ import org.springframework.cloud.client.loadbalancer.ResponseData;
 import org.springframework.http.HttpHeaders;
 import org.springframework.http.HttpMethod;
 import org.springframework.http.HttpStatus;
+import org.springframework.mock.http.client.MockClientHttpRequest;
 import org.springframework.util.LinkedMultiValueMap;
 import org.springframework.web.client.HttpClientErrorException;
 import org.springframework.web.client.HttpServerErrorException;
@@ -110,6 +111,21 @@ class CallResultsTest {
         service.detector().moved(MoveReason.UNHEALTHY, unhealthy, well, 1);
 
         assertThat(service.detector().objection(unhealthy, true)).isEqualTo(MoveReason.UNHEALTHY);
+    }
+
+    /** A gateway completes the call of a WebSocket only when that closes. */
+    @ParameterizedTest
+    @CsvSource({"websocket, 0", "WebSocket, 0", "h2c, 1"})
+    void aWebSocketDoesNotCountAsACallThatWaitsForAnAnswer(String upgrade, long open) {
+        MockClientHttpRequest http = new MockClientHttpRequest();
+        http.getHeaders().setUpgrade(upgrade);
+        Request<Object> request = new DefaultRequest<>(new RequestDataContext(new RequestData(http)));
+
+        calls.onStartRequest(request, new DefaultResponse(member));
+
+        assertThat(service.counter().row("billing", false, "", List.of()).detail())
+                .returns(open, Detail::open);
+        Reference.reachabilityFence(request);
     }
 
     @Test

@@ -49,7 +49,36 @@ public record CallTable(
             double failedShare,
             @Nullable Instant lastCall,
             List<AvoidedInstance> avoided,
-            @Nullable Detail detail) {}
+            @Nullable Detail detail) {
+
+        /** The fewer calls are overdue, the longer they must wait: one for a minute, or twelve for five seconds. */
+        public boolean hangs() {
+            return detail != null && (double) detail.overdue() * detail.oldestSeconds() >= 60;
+        }
+
+        /** Hanging calls count only if they are more than two thirds of all, at the rate at which they began. */
+        private Calls withHangingAsFailed() {
+            double hanging =
+                    detail != null && hangs() ? (double) detail.overdue() / Math.max(10, detail.oldestSeconds()) : 0;
+            if (hanging <= 2 * callsPerSecond) {
+                return this;
+            }
+            double all = callsPerSecond + hanging;
+            double failed = share(callsPerSecond * failedShare + hanging, all);
+            return new Calls(
+                    caller,
+                    members,
+                    answered,
+                    service,
+                    protocol,
+                    fallbackFor,
+                    Sum.round(all),
+                    failed,
+                    lastCall,
+                    avoided,
+                    detail);
+        }
+    }
 
     /** An instance that so many members of the calling service avoid for one reason. */
     public record AvoidedInstance(String address, String reason, int callers, Instant since) {
@@ -116,6 +145,19 @@ public record CallTable(
                 interval.toSeconds());
     }
 
+    /** The table for scripts, which may watch nothing but the share of failed calls. */
+    public CallTable withHangingAsFailed() {
+        List<Calls> counted = rows.stream()
+                .map(Calls::withHangingAsFailed)
+                .sorted(WORST_FIRST)
+                .toList();
+        return new CallTable(counted, omittedRows, answered, pending, unanswered, partial, intervalSeconds);
+    }
+
+    private static double share(double part, double all) {
+        return all == 0 ? 0 : Math.round(part / all * 10_000) / 10_000.0;
+    }
+
     /** The tags come first, because certificates can vouch for them. */
     private static String callerName(Member member, @Nullable DatedReport answer) {
         String offered = member.tags().getOrDefault(ServiceTags.SERVICE, "");
@@ -162,7 +204,7 @@ public record CallTable(
                     pair.grpc ? "grpc" : "http",
                     pair.fallbackFor.isEmpty() ? null : pair.fallbackFor,
                     round(calls),
-                    calls == 0 ? 0 : Math.round(failures / calls * 10_000) / 10_000.0,
+                    share(failures, calls),
                     lastSecond == Long.MIN_VALUE ? null : Instant.ofEpochSecond(lastSecond),
                     avoided.values().stream()
                             .sorted(Comparator.comparingInt((AvoidedInstance one) -> -one.callers)

@@ -4,13 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.withinPercentage;
 import static org.awaitility.Awaitility.await;
 
+import io.gossip.serf.internal.CallReport;
 import io.gossip.serf.internal.CallReport.Detail;
 import io.gossip.serf.internal.CallReport.Row;
+import io.gossip.spring.boot.Members;
 import io.gossip.spring.boot.internal.AvoidedInstances.Avoided;
 import io.gossip.spring.boot.internal.Outcome;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -70,6 +73,20 @@ class CallCounterTest {
         assertThat(detail().open()).isOne();
         counter.end(calls.get(3), Outcome.SUCCEEDED);
         assertThat(detail().open()).isZero();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"100, 0, 10, 1", "80, 20, 10, 0.8", "50, 50, 10, 0", "4, 0, 12, 0", "12, 0, 600, 1"})
+    void forScriptsHangingCallsHaveFailedIfMostHang(int hanging, int served, int seconds, double share) {
+        List<Object> calls = Stream.generate(Object::new).limit(hanging).toList();
+        calls.forEach(counter::begin);
+        pass(1_000 * seconds);
+        IntStream.range(0, served).forEach(any -> call(0, Outcome.SUCCEEDED));
+        CallReport report = new CallReport("shop", true, 1, List.of(row()));
+        calls.forEach(counter::answered);
+
+        assertThat(table(report).withHangingAsFailed().rows().get(0).failedShare())
+                .isEqualTo(share);
     }
 
     @Test
@@ -150,6 +167,10 @@ class CallCounterTest {
         counter.begin(this);
         pass(millis);
         counter.end(this, outcome);
+    }
+
+    private static CallTable table(CallReport report) {
+        return Answers.table(List.of(Members.alive("shop", Map.of())), Map.of("shop", report), Instant.now());
     }
 
     private void pass(int millis) {
