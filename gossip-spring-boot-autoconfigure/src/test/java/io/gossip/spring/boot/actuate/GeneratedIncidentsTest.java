@@ -27,6 +27,7 @@ class GeneratedIncidentsTest {
         int incidents = 0;
         int badMoments = 0;
         int byWorstRow = 0;
+        int rightButGrey = 0;
         for (int seed = FIRST; incidents < COUNT; seed++) {
             GeneratedSystem system = new GeneratedSystem(seed, false);
             List<Finding> found = system.findingsAfter(90_000);
@@ -56,13 +57,15 @@ class GeneratedIncidentsTest {
             if (!faults.containsKey(first.service())) {
                 wrong.add("seed " + seed + ": " + faults + ", but " + first.level() + " " + first.title() + ". "
                         + first.cause());
+            } else if (!first.severity().isAlarm()) {
+                rightButGrey++;
             }
             byWorstRow += faults.containsKey(system.serviceOfWorstRow()) ? 1 : 0;
         }
         wrong.forEach(System.out::println);
         System.out.printf(
-                "The first finding is right in %d of %d incidents, and the table's worst row in %d. The page is green at %d of %d bad moments%n",
-                incidents - wrong.size(), incidents, byWorstRow, green.size(), badMoments);
+                "The first finding is right in %d of %d incidents (%d of them grey), and the table's worst row in %d. The page is green at %d of %d bad moments%n",
+                incidents - wrong.size(), incidents, rightButGrey, byWorstRow, green.size(), badMoments);
 
         assertThat(green).isEmpty();
         assertThat(wrong.size()).isLessThanOrEqualTo(incidents / 20);
