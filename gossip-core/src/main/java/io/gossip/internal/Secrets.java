@@ -87,12 +87,12 @@ public final class Secrets {
         findLogins(value, secret);
         findParameters(value, secret);
         StringBuilder shown = new StringBuilder();
-        int end = 0;
-        for (int start = secret.nextSetBit(0); start >= 0; start = secret.nextSetBit(end)) {
-            shown.append(value, end, start).append(MASK);
-            end = secret.nextClearBit(start);
+        int copied = 0;
+        for (int next = secret.nextSetBit(0); next >= 0; next = secret.nextSetBit(copied)) {
+            shown.append(value, copied, next).append(MASK);
+            copied = secret.nextClearBit(next);
         }
-        return shown.append(value, end, value.length()).toString();
+        return shown.append(value, copied, value.length()).toString();
     }
 
     private static boolean looksSecret(String name) {
