@@ -12,6 +12,7 @@ import io.gossip.spring.boot.internal.order.OrderReport;
 import io.gossip.spring.boot.internal.order.OrderSender;
 import io.gossip.spring.boot.internal.order.ServiceChange.NewStatus;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.List;
@@ -97,7 +98,7 @@ class SidecarOrdersIT {
 
     private void start(IntPredicate firstResults, String option) throws IOException {
         passes = firstResults;
-        process = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
+        process = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         process.createContext("/", exchange -> {
             exchange.sendResponseHeaders(passes.test(checks.incrementAndGet()) ? 204 : 503, -1);
             exchange.close();

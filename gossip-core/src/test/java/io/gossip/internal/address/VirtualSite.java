@@ -137,7 +137,7 @@ final class VirtualSite {
         AdvertiseAddress choice = new AdvertiseAddress(seeds, lookup, loop, host, Runnable::run);
         OwnAddress ownAddress = switch (rule) {
             case CURRENT -> choice;
-            case RELEASED -> choice::review;
+            case RELEASED -> (announced, then) -> choice.review(announced, then); // hides the routes
             case FIXED -> OwnAddress.FIXED;
         };
         InetAddress ip = rule == Rule.FIXED ? host.address(Adapter.MAIN) : choice.find();

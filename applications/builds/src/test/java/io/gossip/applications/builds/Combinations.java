@@ -31,13 +31,14 @@ final class Combinations {
      */
     static List<Set<Starter>> pairwise() {
         List<Set<Starter>> combinations = new ArrayList<>();
+        List<Starter> starters = List.of(Starter.values());
         int[] patterns = IntStream.range(0, 1 << 7)
                 .filter(bits -> Integer.bitCount(bits) == 4)
                 .toArray();
         for (int row = 0; row < 8; row++) {
             int bit = 1 << row;
             // A step of two gives combinations of a similar size.
-            combinations.add(those(starter -> (patterns[2 * starter.ordinal() % patterns.length] & bit) != 0));
+            combinations.add(those(starter -> (patterns[2 * starters.indexOf(starter) % patterns.length] & bit) != 0));
         }
         return combinations;
     }

@@ -62,7 +62,7 @@ class EurekaPeersIT {
     private void awaitLasting(String status) {
         Set<String> arrived = new HashSet<>();
         Set<String> undone = new HashSet<>();
-        await().atMost(Duration.ofSeconds(120))
+        await().atMost(Duration.ofMinutes(2))
                 .during(Duration.ofSeconds(11))
                 .pollInterval(Duration.ofMillis(500))
                 .untilAsserted(() -> {
@@ -100,7 +100,7 @@ class EurekaPeersIT {
                     "--eureka.server.peer-node-read-timeout-ms=30000", // after a timeout, a peer repeats old changes
                     "--eureka.server.response-cache-update-interval-ms=3000");
         }
-        await().atMost(Duration.ofSeconds(300)).until(() -> peers.stream().allMatch(Endpoint::answers));
+        await().atMost(Duration.ofMinutes(5)).until(() -> peers.stream().allMatch(Endpoint::answers));
         List<Integer> ports = List.of(programs.freePort(), programs.freePort());
         for (int i = 0; i < 2; i++) {
             programs.jar(
@@ -118,7 +118,7 @@ class EurekaPeersIT {
                             "gossip.agent.eureka.servers=" + peers.get(0).url() + ","
                                     + peers.get(1).url()));
         }
-        await().atMost(Duration.ofSeconds(300)).until(() -> agents.stream().allMatch(Endpoint::answers));
+        await().atMost(Duration.ofMinutes(5)).until(() -> agents.stream().allMatch(Endpoint::answers));
     }
 
     private Endpoint endpoint() {

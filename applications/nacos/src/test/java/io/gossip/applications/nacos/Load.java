@@ -39,7 +39,7 @@ final class Load implements AutoCloseable {
     /** Waits until exactly these instances share the calls. */
     void reaches(String... instances) {
         int first = answers.size();
-        await().atMost(Duration.ofSeconds(120))
+        await().atMost(Duration.ofMinutes(2))
                 .failFast(() -> !failures.isEmpty())
                 .untilAsserted(() -> {
                     List<String> all = List.copyOf(answers);

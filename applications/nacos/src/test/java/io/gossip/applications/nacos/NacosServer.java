@@ -3,6 +3,7 @@ package io.gossip.applications.nacos;
 import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.Socket;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -40,9 +41,9 @@ final class NacosServer implements AutoCloseable {
     }
 
     void awaitStart() {
-        await().atMost(Duration.ofSeconds(120)).ignoreExceptions().untilAsserted(() -> {
-            new Socket("127.0.0.1", PORT).close();
-            new Socket("127.0.0.1", PORT + 1000).close();
+        await().atMost(Duration.ofMinutes(2)).ignoreExceptions().untilAsserted(() -> {
+            new Socket(InetAddress.getLoopbackAddress(), PORT).close();
+            new Socket(InetAddress.getLoopbackAddress(), PORT + 1000).close();
         });
     }
 

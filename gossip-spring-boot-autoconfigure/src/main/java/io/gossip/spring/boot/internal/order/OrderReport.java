@@ -25,7 +25,7 @@ public record OrderReport(@Nullable String error, Map<String, NodeResult> nodes)
         }
     }
 
-    /** @param detail the reason or a remark; may be empty */
+    /** The result for one name. Its detail is the reason or a remark, and may be empty. */
     public record NodeResult(ResultKind kind, String detail) {}
 
     public boolean succeeded() {

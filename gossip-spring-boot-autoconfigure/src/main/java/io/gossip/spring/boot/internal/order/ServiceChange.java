@@ -8,7 +8,11 @@ public sealed interface ServiceChange {
     /** The change as in a query and in the log, such as {@code status UP}. */
     String text();
 
-    /** @throws IllegalArgumentException if this version does not know the field or the value */
+    /**
+     * Reads the two words of {@link #text}.
+     *
+     * @throws IllegalArgumentException if this version does not know the field or the value
+     */
     static ServiceChange of(String field, String value) {
         return switch (field) {
             case "status" -> NewStatus.valueOf(value);
