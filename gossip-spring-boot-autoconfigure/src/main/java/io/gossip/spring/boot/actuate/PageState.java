@@ -54,7 +54,7 @@ final class PageState {
     /** What is normal while changes spread becomes a finding after this time, or after three refreshes. */
     private static final long PATIENCE_MILLIS = 10_000;
 
-    /** After a longer pause between two requests, nobody knows whether a doubt has lasted. */
+    /** After a longer pause between two requests, it is unknown whether a doubt has lasted. */
     private static final Duration MAX_PAUSE_OF_DOUBTS = Duration.ofSeconds(90);
 
     private static final int MAX_ROUND_TRIPS = 50;
