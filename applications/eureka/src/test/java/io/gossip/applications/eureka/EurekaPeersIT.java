@@ -98,6 +98,8 @@ class EurekaPeersIT {
                     "--eureka.client.register-with-eureka=false",
                     "--eureka.client.fetch-registry=false",
                     "--eureka.server.peer-node-read-timeout-ms=30000", // after a timeout, a peer repeats old changes
+                    // A list that is being built misses the changes of that moment until it expires.
+                    "--eureka.server.response-cache-auto-expiration-in-seconds=3",
                     "--eureka.server.response-cache-update-interval-ms=3000");
         }
         await().atMost(Duration.ofMinutes(5)).until(() -> peers.stream().allMatch(Endpoint::answers));
