@@ -39,5 +39,11 @@
             <artifactId>springdoc-openapi-starter-webflux-ui</artifactId>
             <version>3.0.3</version>
         </dependency>
+        <!-- CI runs the tests offline, and no other module has fetched this version. -->
+        <dependency>
+            <groupId>org.junit.platform</groupId>
+            <artifactId>junit-platform-launcher</artifactId>
+            <scope>test</scope>
+        </dependency>
     </dependencies>
 </project>
