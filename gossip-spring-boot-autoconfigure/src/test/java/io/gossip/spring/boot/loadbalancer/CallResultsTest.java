@@ -123,9 +123,7 @@ class CallResultsTest {
 
         calls.onStartRequest(request, new DefaultResponse(member));
 
-        assertThat(service.counter().row("billing", false, "", List.of()).detail())
-                .returns(open, Detail::open);
-        Reference.reachabilityFence(request);
+        assertOpenCalls(open, request);
     }
 
     @Test
@@ -161,9 +159,7 @@ class CallResultsTest {
 
         calls.onStartRequest(request, new DefaultResponse(member));
 
-        assertThat(service.counter().row("billing", false, "", List.of()).detail())
-                .returns(open, Detail::open);
-        Reference.reachabilityFence(request);
+        assertOpenCalls(open, request);
     }
 
     @Test
@@ -300,5 +296,15 @@ class CallResultsTest {
 
     private static Request<Object> request() {
         return new DefaultRequest<>(new Object());
+    }
+
+    /** The counter forgets a call whose request has been collected. */
+    private void assertOpenCalls(long open, Request<Object> request) {
+        try {
+            assertThat(service.counter().row("billing", false, "", List.of()).detail())
+                    .returns(open, Detail::open);
+        } finally {
+            Reference.reachabilityFence(request);
+        }
     }
 }
